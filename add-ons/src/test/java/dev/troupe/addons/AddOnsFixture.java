@@ -1,21 +1,16 @@
 package dev.troupe.addons;
 
-import dev.troupe.authentication.Tokens;
-
-import dev.troupe.api.Kinds;
-
-import dev.troupe.apiserver.ServerFixture;
-
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.authentication.Tokens;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -45,7 +40,12 @@ abstract class AddOnsFixture {
 
     @BeforeEach
     void start() throws Exception {
-        control = new ServerFixture(InstantSource.system(), settings -> settings, Kinds.builtIn(), Tokens.of(Map.of()), new InMemoryCluster(clock));
+        control = new ServerFixture(
+                InstantSource.system(),
+                settings -> settings,
+                Kinds.builtIn(),
+                Tokens.of(Map.of()),
+                new InMemoryCluster(clock));
         create("Namespace", "kube-system");
         for (String node : List.of("n1", "n2")) {
             create("Node", node);

@@ -10,7 +10,6 @@ import dev.troupe.apiserver.aggregation.RemoteGroups;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.monitoring.RequestMetrics;
@@ -23,6 +22,7 @@ import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.Verb;
 import dev.troupe.apiserver.verb.VerbTable;
+import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.authorization.HistoryPaths;
@@ -88,7 +88,6 @@ final class ApiHandler {
             Aggregator aggregator,
             RemoteGroups remoteGroups,
             HistoryApi history,
-            
             JoinEndpoint joins,
             WorkerApi workerApi,
             Executor workers,

@@ -7,7 +7,6 @@ import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.limit.RequestLimits;
 import dev.troupe.apiserver.limit.WorkerAddresses;
 import dev.troupe.authentication.AuthorityWatch;
-import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.Tls;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.httpproxy.EventLoops;
@@ -15,6 +14,7 @@ import dev.troupe.httpproxy.Http2WritabilityWatchdog;
 import dev.troupe.httpserver.Http2Flushes;
 import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.kubeletapi.stream.WebSockets;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
@@ -110,11 +110,7 @@ public final class ApiServer {
         AtomicInteger port = new AtomicInteger();
         return vertx.deployVerticle(
                         () -> new Listener(
-                                options,
-                                wiring.handler(connections, flows, auditor),
-                                connections,
-                                authorities,
-                                port),
+                                options, wiring.handler(connections, flows, auditor), connections, authorities, port),
                         new DeploymentOptions().setInstances(settings.eventLoops()))
                 .map(deployed -> {
                     LOG.info(

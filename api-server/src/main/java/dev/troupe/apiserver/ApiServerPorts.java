@@ -13,7 +13,6 @@ import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeLeaseService;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.serviceaccount.IssuerDocuments;
 import java.time.InstantSource;
@@ -52,6 +51,4 @@ public record ApiServerPorts(
         HealthChecks checks,
         ControlNodeCipher cipher,
         InstantSource clock,
-        HistoryApi.Factory historyApi) {
-
-}
+        HistoryApi.Factory historyApi) {}

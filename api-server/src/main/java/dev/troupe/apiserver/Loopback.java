@@ -1,62 +1,34 @@
 package dev.troupe.apiserver;
 
-import java.security.GeneralSecurityException;
-
-import dev.troupe.pki.AuthorityTrust;
-
-import javax.net.ssl.TrustManager;
-
-import dev.troupe.api.Failures;
-
-import java.util.concurrent.RejectedExecutionException;
-
-import java.util.concurrent.CompletionException;
-
-import java.util.concurrent.CompletableFuture;
-
-import java.util.concurrent.TimeUnit;
-
-import java.util.concurrent.Executor;
-
 import dev.troupe.api.Authority;
-
+import dev.troupe.api.Failures;
 import dev.troupe.apiserver.audit.SourceAddresses;
-
-import dev.troupe.authorization.Impersonation;
-
-import java.util.ArrayList;
-
-import java.util.List;
-
-import io.vertx.core.http.HttpServerRequest;
-
-import java.util.UUID;
-
-import java.util.concurrent.ConcurrentHashMap;
-
-import java.io.IOException;
-
-import dev.troupe.pki.client.RestClient;
-
-import javax.net.ssl.SSLContext;
-
-import dev.troupe.httpserver.RequestContext;
-
-import java.util.Optional;
-
 import dev.troupe.authentication.Authenticator;
-
-import java.util.function.Supplier;
-
-import dev.troupe.protocol.object.UserInfo;
-
-import java.util.Map;
-
-import java.time.Duration;
-
 import dev.troupe.authentication.Tokens;
-
+import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpserver.EventLoop;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.pki.AuthorityTrust;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.object.UserInfo;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * Lets the handler of a request call this server's own API as that request's user (ADR 64). The calls are ordinary requests,
@@ -105,7 +77,8 @@ public final class Loopback implements Tokens {
                 }
             }
             headers.add(Map.entry("X-Forwarded-For", String.join(",", SourceAddresses.of(request))));
-            this.client = RestClient.builder(Authority.https(host, request.localAddress().port()), tls())
+            this.client = RestClient.builder(
+                            Authority.https(host, request.localAddress().port()), tls())
                     .bearerToken(token)
                     .headers(headers)
                     .timeout(TIMEOUT)
@@ -144,7 +117,8 @@ public final class Loopback implements Tokens {
     private SSLContext tls() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AuthorityTrust(ports.pki().trusted(), ports.clock())}, null);
+            context.init(
+                    null, new TrustManager[] {new AuthorityTrust(ports.pki().trusted(), ports.clock())}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot set up TLS for calls to the own API", e);

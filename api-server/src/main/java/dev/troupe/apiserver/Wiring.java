@@ -1,9 +1,5 @@
 package dev.troupe.apiserver;
 
-import dev.troupe.apiserver.node.LogTails;
-
-import dev.troupe.authentication.Tokens;
-
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.admission.NodeRestriction;
@@ -21,11 +17,11 @@ import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.discovery.NonResourceRoutes;
 import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.apiserver.health.ComponentStatusVerb;
 import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
+import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.apiserver.node.NodeClients;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
@@ -55,23 +51,23 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
+import dev.troupe.apiserver.worker.WorkerApi;
 import dev.troupe.authentication.Authenticator;
-import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
+import dev.troupe.authentication.Tokens;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.kubeletapi.stream.PodStreams;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -91,8 +87,8 @@ final class Wiring {
     private final ResourceMetrics metrics;
     private final Aggregator aggregator;
     private final HistoryApi history;
- private final Loopback loopback;
- private final ClientCertificates certificates;
+    private final Loopback loopback;
+    private final ClientCertificates certificates;
     private final RemoteGroups remoteGroups = new RemoteGroups();
 
     Wiring(
@@ -104,8 +100,8 @@ final class Wiring {
         this.settings = settings;
         this.ports = ports;
         this.revoked = new RevokedCertificates(ports.feed());
-this.certificates = new ClientCertificates(ports.pki().trusted(), ports.clock());
-this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.tokens()));
+        this.certificates = new ClientCertificates(ports.pki().trusted(), ports.clock());
+        this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.tokens()));
         this.authorizer = new Authorizer(settings.fullAccessGroups(), ports.feed(), ports.roles());
         AdmissionChain admission = AdmissionChain.before(
                 new EvictionClient(ports.objects(), ports.feed()),
@@ -175,15 +171,16 @@ this.loopback = new Loopback(settings.host(), ports, () -> authenticator(ports.t
                 ports.feed());
     }
 
+    private HistoryApi history(NodeClients clients, String address) {
+        LogTails logs = clients.logTails(ports.nodes(), ports.feed());
+        return ports.historyApi()
+                .create(new HistoryApi.ServerParts(
+                        ports, authorizer, dependencies, watches(), logs, loopback, address));
+    }
 
-private HistoryApi history(NodeClients clients, String address) {
-LogTails logs = clients.logTails(ports.nodes(), ports.feed());
-return ports.historyApi().create(new HistoryApi.ServerParts(ports, authorizer, dependencies, watches(), logs, loopback, address));
-}
-
-private Authenticator authenticator(Tokens tokens) {
-return new Authenticator(certificates, revoked, tokens, ports.clock());
-}
+    private Authenticator authenticator(Tokens tokens) {
+        return new Authenticator(certificates, revoked, tokens, ports.clock());
+    }
 
     private WatchSettings watches() {
         return new WatchSettings(settings.bookmarkSeconds(), settings.minWatchSeconds(), settings.watchQueueEvents());
@@ -254,8 +251,7 @@ return new Authenticator(certificates, revoked, tokens, ports.clock());
     }
 
     /** Creates the handler for one event loop. */
-    ApiHandler handler(
-            Connections connections, FlowControl flows, @Nullable Auditor auditor) {
+    ApiHandler handler(Connections connections, FlowControl flows, @Nullable Auditor auditor) {
         return new ApiHandler(
                 authenticator(loopback.or(ports.tokens())),
                 authorizer,
@@ -278,5 +274,7 @@ return new Authenticator(certificates, revoked, tokens, ports.clock());
         return revoked;
     }
 
-ClientCertificates certificates() { return certificates; }
+    ClientCertificates certificates() {
+        return certificates;
+    }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.apiserver;
 
-import java.util.ServiceLoader;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
@@ -51,6 +49,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -195,9 +194,10 @@ public final class ServerFixture implements AutoCloseable {
                         checks,
                         Map.of("scheduler", () -> health.getOrDefault("scheduler", Optional.empty())),
                         Map.of("planner", "scheduler")),
-                ReversingCipher.INSTANCE, clock,
- // The tests of the module history register theirs.
- ServiceLoader.load(HistoryApi.Factory.class).findFirst().orElse(_ -> HistoryApi.NONE));
+                ReversingCipher.INSTANCE,
+                clock,
+                // The tests of the module history register theirs.
+                ServiceLoader.load(HistoryApi.Factory.class).findFirst().orElse(_ -> HistoryApi.NONE));
         server = ApiServer.start(settings, ports).toCompletableFuture().join();
         http = client(pki.admin());
     }

@@ -1,13 +1,12 @@
 package dev.troupe.backup;
 
-import dev.troupe.protocol.history.BackupReport;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;

@@ -1,11 +1,10 @@
 package dev.troupe.backup;
 
-import dev.troupe.protocol.history.BackupReport;
-
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.history.BackupSource;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.history.BackupReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

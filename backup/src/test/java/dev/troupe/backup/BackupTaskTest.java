@@ -1,12 +1,11 @@
 package dev.troupe.backup;
 
-import dev.troupe.protocol.history.BackupReport;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;

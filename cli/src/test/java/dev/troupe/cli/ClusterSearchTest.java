@@ -1,10 +1,9 @@
 package dev.troupe.cli;
 
-import dev.troupe.client.access.ClusterSearch;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.client.access.ClusterSearch;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
 import java.io.IOException;

@@ -3,9 +3,6 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.troupe.api.Json;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -71,7 +68,6 @@ class DroppedHistoryCommandsTest {
     void eachSaysSo(String command) {
         assertThat(errors(command)).contains("some were dropped");
     }
-
 
     @Test
     void anEarlierReleaseIsNamedAsTheCause() {

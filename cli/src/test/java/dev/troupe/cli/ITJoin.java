@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.pki.BootstrapToken;
-import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.token.TokenAdministration;
 import dev.troupe.pki.Authorities;
+import dev.troupe.pki.BootstrapToken;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;

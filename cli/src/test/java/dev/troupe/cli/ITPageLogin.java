@@ -1,12 +1,11 @@
 package dev.troupe.cli;
 
-import dev.troupe.client.ui.PageProxy;
-
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.troupe.apiserver.page.WebPage;
 import dev.troupe.client.access.Credentials;
+import dev.troupe.client.ui.PageProxy;
 import dev.troupe.pki.Pki;
 import dev.troupe.testkit.Browser;
 import java.io.IOException;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.Administrator;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.server.WorkerServer;

@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.history.undo.UndoRoute;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,26 +63,26 @@ class ITUndo {
         return field("Deployment", namespace, "web", "/spec/template/spec/containers/0/image");
     }
 
-@Test
-void theServerWritesOnlyThePlanThatItHasShown() throws IOException {
-admin.namespace("page");
-admin.apply("test", WEB.formatted("page", "web:1"));
-admin.apply("test", MAP.formatted("notes", "page", "a: one"));
-ObjectNode call = Json.object().put("namespace", "page").put("to", Long.toString(cluster.now()));
-alice.patch("Deployment", "page", "web", "{spec: {template: {spec: {containers: [{name: web, image: b}]}}}}");
-alice.patch("ConfigMap", "page", "notes", "{data: {a: two}}");
-ObjectNode shown = admin.undo(call);
-bob.patch("ConfigMap", "page", "notes", "{data: {a: three}}");
+    @Test
+    void theServerWritesOnlyThePlanThatItHasShown() throws IOException {
+        admin.namespace("page");
+        admin.apply("test", WEB.formatted("page", "web:1"));
+        admin.apply("test", MAP.formatted("notes", "page", "a: one"));
+        ObjectNode call = Json.object().put("namespace", "page").put("to", Long.toString(cluster.now()));
+        alice.patch("Deployment", "page", "web", "{spec: {template: {spec: {containers: [{name: web, image: b}]}}}}");
+        alice.patch("ConfigMap", "page", "notes", "{data: {a: two}}");
+        ObjectNode shown = admin.undo(call);
+        bob.patch("ConfigMap", "page", "notes", "{data: {a: three}}");
 
-call.put("confirmed", Json.text(shown, "plan"));
-assertThat(admin.undo(call).path("written").asBoolean()).isFalse();
-assertThat(image("page")).isEqualTo("b");
+        call.put("confirmed", Json.text(shown, "plan"));
+        assertThat(admin.undo(call).path("written").asBoolean()).isFalse();
+        assertThat(image("page")).isEqualTo("b");
 
-call.setAll(Json.child(shown, "pinned"));
-assertThat(admin.undo(call).path("steps").findValuesAsText("result")).containsExactly("conflict", "done");
-assertThat(image("page")).isEqualTo("web:1");
-assertThat(field("ConfigMap", "page", "notes", "/data/a")).isEqualTo("three");
-}
+        call.setAll(Json.child(shown, "pinned"));
+        assertThat(admin.undo(call).path("steps").findValuesAsText("result")).containsExactly("conflict", "done");
+        assertThat(image("page")).isEqualTo("web:1");
+        assertThat(field("ConfigMap", "page", "notes", "/data/a")).isEqualTo("three");
+    }
 
     @Test
     void givesTheDeclaredStateOfAMomentAfterRandomChanges() throws IOException {

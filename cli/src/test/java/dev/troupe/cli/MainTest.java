@@ -17,11 +17,18 @@ class MainTest {
                 .containsOnlyKeys(Main.commandLine().getSubcommands().keySet());
     }
 
-@Test
-void theHelpListsEachVisibleCommandUnderATopic() {
-String help = Terminal.run("--help").output();
-assertThat(help).containsSubsequence("Run a cluster on this machine:", "\n  up ", "Look into the past, and undo:", "\n  why ").doesNotContain("Only Troupe runs these");
-Main.commandLine().getSubcommands().forEach((name, command) -> assertThat(help.contains("\n  " + name + ' ')).as(name).isEqualTo(!command.getCommandSpec().usageMessage().hidden() && !name.equals("help")));
-assertThat(Terminal.run("backup", "--help").output()).contains("Commands:", "  verify ");
-}
+    @Test
+    void theHelpListsEachVisibleCommandUnderATopic() {
+        String help = Terminal.run("--help").output();
+        assertThat(help)
+                .containsSubsequence(
+                        "Run a cluster on this machine:", "\n  up ", "Look into the past, and undo:", "\n  why ")
+                .doesNotContain("Only Troupe runs these");
+        Main.commandLine()
+                .getSubcommands()
+                .forEach((name, command) -> assertThat(help.contains("\n  " + name + ' '))
+                        .as(name)
+                        .isEqualTo(!command.getCommandSpec().usageMessage().hidden() && !name.equals("help")));
+        assertThat(Terminal.run("backup", "--help").output()).contains("Commands:", "  verify ");
+    }
 }

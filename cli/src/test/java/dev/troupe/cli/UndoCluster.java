@@ -1,11 +1,10 @@
 package dev.troupe.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
@@ -89,10 +88,14 @@ final class UndoCluster implements AutoCloseable {
                     ("undo " + arguments.replaceFirst("^troupe undo ", "") + " --kubeconfig=" + kubeconfig).split(" "));
         }
 
-/** As the web page asks for it. */
-ObjectNode undo(ObjectNode options) throws IOException {
-return (ObjectNode) Json.read(api.post("/troupe/undo").body(RestRequest.JSON, options).send().orThrow(options).bytes());
-}
+        /** As the web page asks for it. */
+        ObjectNode undo(ObjectNode options) throws IOException {
+            return (ObjectNode) Json.read(api.post("/troupe/undo")
+                    .body(RestRequest.JSON, options)
+                    .send()
+                    .orThrow(options)
+                    .bytes());
+        }
 
         RestResponse get(String kind, String namespace, String name) throws IOException {
             return api.get(path(kind, namespace, name)).send();

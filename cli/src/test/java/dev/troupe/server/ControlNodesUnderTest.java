@@ -1,7 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.apiserver.HistoryApi;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.admission.AdmissionChain;
@@ -11,6 +9,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.apiserver.HistoryApi;
 import dev.troupe.apiserver.health.HealthChecks;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.authorization.Authorizer;
@@ -163,7 +162,8 @@ final class ControlNodesUnderTest implements AutoCloseable {
                 new Yes(),
                 HealthChecks.NONE,
                 ReversingCipher.INSTANCE,
-                clock, _ -> HistoryApi.NONE);
+                clock,
+                _ -> HistoryApi.NONE);
         ApiServer server = ApiServer.start(
                         ApiServerSettings.from(ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")
                                 .withFallback(ConfigFactory.load())),

@@ -1,12 +1,11 @@
 package dev.troupe.server;
 
-import dev.troupe.cluster.succession.FormerControlNodes;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.cluster.succession.FormerControlNodes;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.protocol.feed.ChangeFeed;

@@ -1,11 +1,10 @@
 package dev.troupe.server;
 
-import dev.troupe.cluster.join.MoveAnnouncement;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
+import dev.troupe.cluster.join.MoveAnnouncement;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.protocol.node.NodeKeys;

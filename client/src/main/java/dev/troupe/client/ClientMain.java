@@ -1,70 +1,65 @@
 package dev.troupe.client;
 
-import dev.troupe.client.command.UpgradeCommand;
-
-import dev.troupe.client.command.TokenCommand;
-
-import dev.troupe.client.command.SupportBundleCommand;
-
-import dev.troupe.client.command.LogLevelCommand;
-
-import dev.troupe.client.command.UiCommand;
-
-import dev.troupe.client.command.StatusCommand;
-
-import dev.troupe.client.command.KeptCommand;
-
-import dev.troupe.client.command.ReplayCommand;
-
-import dev.troupe.client.command.AtCommand;
-
-import dev.troupe.client.command.DiffCommand;
-
-import dev.troupe.client.command.BlameCommand;
-
-import dev.troupe.client.command.HistoryCommand;
-
-import dev.troupe.client.command.UndoCommand;
-
-import dev.troupe.client.command.WhyCommand;
-
-import dev.troupe.client.command.ChaosCommand;
-
-import dev.troupe.client.command.PolicyCommand;
-
-import dev.troupe.client.command.PlanCommand;
-
-import dev.troupe.client.command.RebalanceCommand;
-
-import dev.troupe.client.command.NetworkCommand;
-
-import dev.troupe.client.command.VolumeCommand;
-
-import dev.troupe.client.command.ImageCommand;
-
-import dev.troupe.client.command.CaCommand;
-
-import dev.troupe.client.command.UserCommand;
-
-import dev.troupe.client.command.BackupCommand;
-
-import picocli.CommandLine;
-
 import dev.troupe.client.CommandTable.Topic;
+import dev.troupe.client.command.AtCommand;
+import dev.troupe.client.command.BackupCommand;
+import dev.troupe.client.command.BlameCommand;
+import dev.troupe.client.command.CaCommand;
+import dev.troupe.client.command.ChaosCommand;
+import dev.troupe.client.command.DiffCommand;
+import dev.troupe.client.command.HistoryCommand;
+import dev.troupe.client.command.ImageCommand;
+import dev.troupe.client.command.KeptCommand;
+import dev.troupe.client.command.LogLevelCommand;
+import dev.troupe.client.command.NetworkCommand;
+import dev.troupe.client.command.PlanCommand;
+import dev.troupe.client.command.PolicyCommand;
+import dev.troupe.client.command.RebalanceCommand;
+import dev.troupe.client.command.ReplayCommand;
+import dev.troupe.client.command.StatusCommand;
+import dev.troupe.client.command.SupportBundleCommand;
+import dev.troupe.client.command.TokenCommand;
+import dev.troupe.client.command.UiCommand;
+import dev.troupe.client.command.UndoCommand;
+import dev.troupe.client.command.UpgradeCommand;
+import dev.troupe.client.command.UserCommand;
+import dev.troupe.client.command.VolumeCommand;
+import dev.troupe.client.command.WhyCommand;
+import picocli.CommandLine;
 
 /** The client alone: the commands that need only the API of a cluster. */
 public final class ClientMain {
     private ClientMain() {}
 
     /** Adds its commands to a table. */
-public static CommandTable addTo(CommandTable table) {
-return table
-.add(Topic.MACHINES, TokenCommand.class, UpgradeCommand.class)
-.add(Topic.INSPECT, StatusCommand.class, UiCommand.class, LogLevelCommand.class, SupportBundleCommand.class)
-.add(Topic.HISTORY, WhyCommand.class, UndoCommand.class, HistoryCommand.class, BlameCommand.class, DiffCommand.class, AtCommand.class, ReplayCommand.class, KeptCommand.class)
-.add(Topic.TRY, PlanCommand.class, PolicyCommand.class, ChaosCommand.class)
-.add(Topic.MANAGE, UserCommand.class, CaCommand.class, ImageCommand.class, VolumeCommand.class, NetworkCommand.class, RebalanceCommand.class)
-.add(Topic.RECOVER, BackupCommand.class);
+    public static CommandTable addTo(CommandTable table) {
+        return table.add(Topic.MACHINES, TokenCommand.class, UpgradeCommand.class)
+                .add(
+                        Topic.INSPECT,
+                        StatusCommand.class,
+                        UiCommand.class,
+                        LogLevelCommand.class,
+                        SupportBundleCommand.class)
+                .add(
+                        Topic.HISTORY,
+                        WhyCommand.class,
+                        UndoCommand.class,
+                        HistoryCommand.class,
+                        BlameCommand.class,
+                        DiffCommand.class,
+                        AtCommand.class,
+                        ReplayCommand.class,
+                        KeptCommand.class)
+                .add(Topic.TRY, PlanCommand.class, PolicyCommand.class, ChaosCommand.class)
+                .add(
+                        Topic.MANAGE,
+                        UserCommand.class,
+                        CaCommand.class,
+                        ImageCommand.class,
+                        VolumeCommand.class,
+                        NetworkCommand.class,
+                        RebalanceCommand.class)
+                .add(Topic.RECOVER, BackupCommand.class);
     }
 
     public static void main(String[] arguments) {
@@ -74,17 +69,24 @@ return table
     static int run(CommandLine commands, String... arguments) {
         CommandLine.IParameterExceptionHandler usual = commands.getParameterExceptionHandler();
         return commands.setParameterExceptionHandler((wrong, all) -> {
-            CommandLine parent = wrong.getCommandLine();
-            if (wrong instanceof CommandLine.UnmatchedArgumentException unknown && !unknown.isUnknownOption() && !parent.getSubcommands().isEmpty()) {
-                String name = parent.getCommandSpec().qualifiedName() + ' ' + unknown.getUnmatched().getFirst();
-                return CommandRunner.failed(refusal(name), parent.getErr());
-            }
-            return usual.handleParseException(wrong, all);
-        }).execute(arguments);
+                    CommandLine parent = wrong.getCommandLine();
+                    if (wrong instanceof CommandLine.UnmatchedArgumentException unknown
+                            && !unknown.isUnknownOption()
+                            && !parent.getSubcommands().isEmpty()) {
+                        String name = parent.getCommandSpec().qualifiedName()
+                                + ' '
+                                + unknown.getUnmatched().getFirst();
+                        return CommandRunner.failed(refusal(name), parent.getErr());
+                    }
+                    return usual.handleParseException(wrong, all);
+                })
+                .execute(arguments);
     }
 
     /** The error for a command that the client does not have. */
     public static IllegalStateException refusal(String command) {
-        return new IllegalStateException(command + " needs the programs of a node, or is misspelt. This is only the client: troupe --help lists its commands, and the full package of Troupe has the others");
+        return new IllegalStateException(
+                command
+                        + " needs the programs of a node, or is misspelt. This is only the client: troupe --help lists its commands, and the full package of Troupe has the others");
     }
 }

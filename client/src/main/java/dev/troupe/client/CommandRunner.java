@@ -1,26 +1,16 @@
 package dev.troupe.client;
 
-import java.io.StringWriter;
-
 import dev.troupe.api.Failures;
-
-import dev.troupe.host.terminal.TerminalText;
-
-import dev.troupe.version.TroupeVersion;
-
 import dev.troupe.host.network.MachineRoutes;
-
 import dev.troupe.host.terminal.TerminalStream;
-
-import picocli.CommandLine.Model.CommandSpec;
-
+import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.version.TroupeVersion;
 import java.io.PrintWriter;
-
+import java.io.StringWriter;
 import picocli.CommandLine;
-
-import picocli.CommandLine.Spec;
-
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
 /** Parses a command line, and runs its command. */
 public final class CommandRunner {
@@ -30,8 +20,16 @@ public final class CommandRunner {
     public interface WritesLog {}
 
     /** {@code troupe} without a command. */
-    @Command(name = "troupe", description = "A container orchestrator that speaks Kubernetes' API.", mixinStandardHelpOptions = true, commandListHeading = "",
-        footer = {"", "troupe help COMMAND describes a command and its options.", "In a checkout also: ./troupe test, lint, simulate, bench and package."})
+    @Command(
+            name = "troupe",
+            description = "A container orchestrator that speaks Kubernetes' API.",
+            mixinStandardHelpOptions = true,
+            commandListHeading = "",
+            footer = {
+                "",
+                "troupe help COMMAND describes a command and its options.",
+                "In a checkout also: ./troupe test, lint, simulate, bench and package."
+            })
     public static class Root implements Runnable {
         @Spec
         private CommandSpec spec = CommandSpec.create();
@@ -53,7 +51,7 @@ public final class CommandRunner {
             System.setOut(new TerminalStream(System.out));
             System.setErr(new TerminalStream(System.err));
         }
-prepareNetwork();
+        prepareNetwork();
         return commandLine(table, name);
     }
 
@@ -65,7 +63,7 @@ prepareNetwork();
             // IPv4 one.
             System.setProperty(PREFER_IPV6, "true");
         }
-}
+    }
 
     /** @param name if it is a command, only that one is known, because reading the options of all would delay each start */
     public static CommandLine commandLine(CommandTable table, String name) {
@@ -98,7 +96,6 @@ prepareNetwork();
             addHelp(command);
         }
     }
-
 
     /** Prints one line; returns the exit code. */
     public static int failed(Exception failure, PrintWriter errors) {

@@ -1,20 +1,13 @@
 package dev.troupe.client;
 
 import java.util.HashMap;
-
 import java.util.LinkedHashMap;
-
-import picocli.CommandLine;
-
-import picocli.CommandLine.Model.CommandSpec;
-
-import java.util.Optional;
-
 import java.util.List;
-
 import java.util.Map;
-
+import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The commands of a program, by the topics of its help. */
 public final class CommandTable {
@@ -52,7 +45,9 @@ public final class CommandTable {
     }
 
     Optional<Class<?>> find(String name) {
-        return commands.keySet().stream().filter(command -> name(command).equals(name)).findFirst();
+        return commands.keySet().stream()
+                .filter(command -> name(command).equals(name))
+                .findFirst();
     }
 
     private static String name(Class<?> command) {

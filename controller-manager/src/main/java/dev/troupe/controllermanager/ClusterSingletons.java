@@ -1,73 +1,20 @@
 package dev.troupe.controllermanager;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.controller.HealthQuery;
-
-import dev.troupe.cluster.membership.MemberVersions;
-
-import java.util.Objects;
-
-import java.util.List;
-
-
-import dev.troupe.certificates.rotation.CaRotationAgent;
-
-import com.typesafe.config.Config;
-import dev.troupe.admission.policy.PolicyStatusController;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.aggregation.FrontProxyCertificate;
-import dev.troupe.apiserver.eviction.EvictionClient;
-import dev.troupe.certificates.CertificateSigner;
 import dev.troupe.cluster.membership.ClusterFormation;
 import dev.troupe.cluster.membership.LivenessInterceptor;
-import dev.troupe.cluster.nodelifecycle.TerminatedPods;
-import dev.troupe.pki.Pki;
+import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.history.KeepTimes;
-import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.time.BackOff;
-import dev.troupe.resource.ControllerActivator;
-import dev.troupe.resource.custom.DefinitionController;
-import dev.troupe.resource.event.EventExpiry;
-import dev.troupe.resource.flowcontrol.FlowSchemaController;
-import dev.troupe.resource.ownership.GarbageCollector;
-import dev.troupe.resource.quota.QuotaCharges;
-import dev.troupe.resource.quota.QuotaLedger;
-import dev.troupe.resource.rbac.ClusterRoleAggregation;
-import dev.troupe.scheduler.Rebalancer;
-import dev.troupe.scheduler.Scheduler;
-import dev.troupe.scheduler.SchedulerSettings;
-import dev.troupe.scheduler.TaintEviction;
-import dev.troupe.service.allocator.ServiceAllocationRepairer;
-import dev.troupe.service.allocator.ServiceCidrController;
-import dev.troupe.service.bgp.BgpPeerStatusController;
-import dev.troupe.service.endpoints.EndpointsController;
-import dev.troupe.service.gateway.GatewayController;
-import dev.troupe.service.ingress.IngressStatusController;
-import dev.troupe.service.loadbalancer.LoadBalancerIpController;
-import dev.troupe.serviceaccount.KeyRotation;
-import dev.troupe.serviceaccount.KeySchedule;
-import dev.troupe.serviceaccount.RootCaPublisher;
-import dev.troupe.serviceaccount.TokenSecretController;
-import dev.troupe.storage.binder.EphemeralVolumeController;
-import dev.troupe.storage.binder.PersistentVolumeBinder;
-import dev.troupe.storage.binder.VolumeAttachmentController;
-import dev.troupe.storage.binder.VolumeProtection;
-import dev.troupe.workload.claim.DeviceTaintEviction;
-import dev.troupe.workload.claim.ResourceClaimController;
-import dev.troupe.workload.job.OrphanedJobPods;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,7 +27,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.ClusterSingletonSettings;
 import org.apache.pekko.cluster.typed.SingletonActor;
@@ -96,75 +42,81 @@ public final class ClusterSingletons {
             "balancer-keeper", "load-balancer-controller",
             "controller-waker", "controller-activator");
 
-private static final Duration VERSION_POLL = Duration.ofSeconds(1);
+    private static final Duration VERSION_POLL = Duration.ofSeconds(1);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Executor AFTER_A_PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
     private final ActorSystem<?> system;
     private final Map<String, Started> services = new LinkedHashMap<>();
 
-private final Supplier<ClusterVersion> version;
+    private final Supplier<ClusterVersion> version;
     private final boolean newCluster;
 
-private record Started(SingletonSpec spec, ActorRef<Object> actor) {}
+    private record Started(SingletonSpec spec, ActorRef<Object> actor) {}
 
     private ClusterSingletons(ActorSystem<?> system, ChangeFeed feed, Supplier<ClusterVersion> version) {
-this.version = version;
+        this.version = version;
         this.system = system;
         this.newCluster =
                 feed.list(FeedFilter.of(Resources.NAMESPACES)).objects().isEmpty();
     }
 
-/**
- * Starts the controllers, which run on the oldest control node; this node must be a member.
- *
- * @param version the lowest of the control nodes
- */
-public static ClusterSingletons start(ActorSystem<?> system, List<SingletonSpec> table, Controller.Context context, Supplier<ClusterVersion> version) {
-ClusterSingletons started = new ClusterSingletons(system, context.feed(), version);
-for (SingletonSpec spec : table) {
-ActorRef<Object> service = started.spawn(spec.name(), spec.enabled() ? started.gated(spec, spec.behavior().apply(context)) : idle());
-if (spec.enabled()) {
-started.services.put(spec.name(), new Started(spec, service));
-}
-}
-return started;
-}
+    /**
+     * Starts the controllers, which run on the oldest control node; this node must be a member.
+     *
+     * @param version the lowest of the control nodes
+     */
+    public static ClusterSingletons start(
+            ActorSystem<?> system,
+            List<SingletonSpec> table,
+            Controller.Context context,
+            Supplier<ClusterVersion> version) {
+        ClusterSingletons started = new ClusterSingletons(system, context.feed(), version);
+        for (SingletonSpec spec : table) {
+            ActorRef<Object> service = started.spawn(
+                    spec.name(),
+                    spec.enabled() ? started.gated(spec, spec.behavior().apply(context)) : idle());
+            if (spec.enabled()) {
+                started.services.put(spec.name(), new Started(spec, service));
+            }
+        }
+        return started;
+    }
 
-/** The address of an enabled controller. */
-public ActorRef<Object> get(String name) {
-return Objects.requireNonNull(services.get(name), name).actor();
-}
+    /** The address of an enabled controller. */
+    public ActorRef<Object> get(String name) {
+        return Objects.requireNonNull(services.get(name), name).actor();
+    }
 
-private boolean isAvailable(SingletonSpec spec) {
-return version.get().has(spec.feature());
-}
+    private boolean isAvailable(SingletonSpec spec) {
+        return version.get().has(spec.feature());
+    }
 
-/** Starts the controller when all control nodes have its feature. */
-@SuppressWarnings("unchecked") // senders know the type of its messages
-private Behavior<Object> gated(SingletonSpec spec, Behavior<?> controller) {
-return Behaviors.setup(actor -> {
-if (isAvailable(spec)) {
-return (Behavior<Object>) controller;
-}
-actor.scheduleOnce(VERSION_POLL, actor.getSelf(), Done.done());
-return Behaviors.receiveMessage(message -> message instanceof Done ? gated(spec, controller) : answerAsIdle(message));
-});
-}
+    /** Starts the controller when all control nodes have its feature. */
+    @SuppressWarnings("unchecked") // senders know the type of its messages
+    private Behavior<Object> gated(SingletonSpec spec, Behavior<?> controller) {
+        return Behaviors.setup(actor -> {
+            if (isAvailable(spec)) {
+                return (Behavior<Object>) controller;
+            }
+            actor.scheduleOnce(VERSION_POLL, actor.getSelf(), Done.done());
+            return Behaviors.receiveMessage(
+                    message -> message instanceof Done ? gated(spec, controller) : answerAsIdle(message));
+        });
+    }
 
-/** Other nodes may have the controller enabled, and check it. */
-private static Behavior<Object> idle() {
-return Behaviors.receiveMessage(ClusterSingletons::answerAsIdle);
-}
+    /** Other nodes may have the controller enabled, and check it. */
+    private static Behavior<Object> idle() {
+        return Behaviors.receiveMessage(ClusterSingletons::answerAsIdle);
+    }
 
-private static Behavior<Object> answerAsIdle(Object message) {
-if (message instanceof HealthQuery query) {
-query.answer().accept(Optional.empty());
-return Behaviors.same();
-}
-return Behaviors.unhandled();
-}
-
+    private static Behavior<Object> answerAsIdle(Object message) {
+        if (message instanceof HealthQuery query) {
+            query.answer().accept(Optional.empty());
+            return Behaviors.same();
+        }
+        return Behaviors.unhandled();
+    }
 
     private <T> ActorRef<Object> spawn(String name, Behavior<T> behavior) {
         Behavior<Object> lasting =
@@ -175,12 +127,12 @@ return Behaviors.unhandled();
                 .init(SingletonActor.of(lasting, name).withSettings(settings));
     }
 
-/** A check of each enabled controller, wherever it runs, by name. It completes with "" if the controller does its work. */
-public Map<String, Supplier<CompletionStage<String>>> checks() {
-Map<String, Supplier<CompletionStage<String>>> checks = new LinkedHashMap<>();
-services.forEach((name, service) -> checks.put(name, () -> trouble(service)));
-return checks;
-}
+    /** A check of each enabled controller, wherever it runs, by name. It completes with "" if the controller does its work. */
+    public Map<String, Supplier<CompletionStage<String>>> checks() {
+        Map<String, Supplier<CompletionStage<String>>> checks = new LinkedHashMap<>();
+        services.forEach((name, service) -> checks.put(name, () -> trouble(service)));
+        return checks;
+    }
 
     /**
      * Completes when the services of a new cluster have made what it needs, such as the key for tokens. At once in an existing
@@ -202,12 +154,11 @@ return checks;
                                 .thenCompose(this::working));
     }
 
-
     /** Completes with "" if the service does its work. */
     private CompletionStage<String> trouble(Started service) {
-if (!isAvailable(service.spec())) {
-return CompletableFuture.completedFuture(""); // the oldest node may not know it
-}
+        if (!isAvailable(service.spec())) {
+            return CompletableFuture.completedFuture(""); // the oldest node may not know it
+        }
         return AskPattern.<Object, StatusReply<Done>>ask(
                         service.actor(), LivenessInterceptor.Ping::new, CHECK_TIMEOUT, system.scheduler())
                 .thenApply(reply -> reply.isSuccess() ? "" : Failures.text(reply.getError()));

@@ -35,7 +35,8 @@ public final class KindRegistry {
      * @param ranges those of cluster IPs
      * @param roles who may grant which roles
      */
-    public static Map<String, ResourceStrategy> strategies(Allocator.Source allocator, ServiceRanges ranges, RbacIndex roles) {
+    public static Map<String, ResourceStrategy> strategies(
+            Allocator.Source allocator, ServiceRanges ranges, RbacIndex roles) {
         CertificateRequestStrategy.RequestCheck requestCheck = CertificateRequest::flaw;
         return byResource(
                 Code::strategy, new KindParts<>(ResourceStrategy.class, allocator, ranges, roles, requestCheck));

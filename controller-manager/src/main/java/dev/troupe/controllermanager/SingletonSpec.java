@@ -1,12 +1,9 @@
 package dev.troupe.controllermanager;
 
-import org.apache.pekko.actor.typed.Behavior;
-
 import dev.troupe.protocol.controller.Controller;
-
-import java.util.function.Function;
-
 import dev.troupe.protocol.node.ClusterFeature;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * A controller that runs once in a cluster.
@@ -15,7 +12,12 @@ import dev.troupe.protocol.node.ClusterFeature;
  * @param feature it starts when all control nodes have this
  * @param enabled by the settings of this node
  */
-public record SingletonSpec(String name, Scope scope, ClusterFeature feature, boolean enabled, Function<Controller.Context, Behavior<?>> behavior) {
+public record SingletonSpec(
+        String name,
+        Scope scope,
+        ClusterFeature feature,
+        boolean enabled,
+        Function<Controller.Context, Behavior<?>> behavior) {
     /** Where it runs, besides a real cluster. */
     public enum Scope {
         /** It acts on workloads, so {@code troupe plan} would be wrong without it. The simulator runs it too. */

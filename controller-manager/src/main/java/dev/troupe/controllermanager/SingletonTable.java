@@ -1,63 +1,30 @@
 package dev.troupe.controllermanager;
 
-import java.util.Objects;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
-import org.jspecify.annotations.Nullable;
-
-import org.apache.pekko.actor.typed.Behavior;
-
-import java.util.function.Function;
-
-import java.util.stream.Stream;
-
-import java.util.List;
-
-import java.time.Instant;
-
-import java.util.function.Supplier;
-
-import dev.troupe.resource.ObjectSharding;
-
-import dev.troupe.authorization.Authorizer;
-
-import dev.troupe.serviceaccount.TokenIssuer;
-
-import dev.troupe.protocol.object.ControlNodeCipher;
-
-import com.typesafe.config.Config;
-
-import dev.troupe.controllermanager.SingletonSpec.Scope;
+import static dev.troupe.controllermanager.SingletonSpec.Scope.CLUSTER_ONLY;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.PLANS;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.SIMULATOR;
-import static dev.troupe.controllermanager.SingletonSpec.Scope.CLUSTER_ONLY;
-import dev.troupe.certificates.rotation.CaRotationAgent;
+
+import com.typesafe.config.Config;
 import dev.troupe.admission.policy.PolicyStatusController;
-import dev.troupe.api.Failures;
 import dev.troupe.api.Kinds;
-import dev.troupe.api.Resources;
 import dev.troupe.apiserver.aggregation.FrontProxyCertificate;
-import dev.troupe.apiserver.eviction.EvictionClient;
+import dev.troupe.authorization.Authorizer;
 import dev.troupe.certificates.CertificateSigner;
-import dev.troupe.cluster.membership.ClusterFormation;
-import dev.troupe.cluster.membership.LivenessInterceptor;
+import dev.troupe.certificates.rotation.CaRotationAgent;
 import dev.troupe.cluster.nodelifecycle.TerminatedPods;
+import dev.troupe.controllermanager.SingletonSpec.Scope;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.controller.EventRecorder;
-import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.time.BackOff;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.resource.ControllerActivator;
+import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.custom.DefinitionController;
 import dev.troupe.resource.event.EventExpiry;
 import dev.troupe.resource.flowcontrol.FlowSchemaController;
 import dev.troupe.resource.ownership.GarbageCollector;
-import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaLedger;
 import dev.troupe.resource.rbac.ClusterRoleAggregation;
 import dev.troupe.scheduler.Rebalancer;
@@ -74,6 +41,7 @@ import dev.troupe.service.loadbalancer.LoadBalancerIpController;
 import dev.troupe.serviceaccount.KeyRotation;
 import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.serviceaccount.RootCaPublisher;
+import dev.troupe.serviceaccount.TokenIssuer;
 import dev.troupe.serviceaccount.TokenSecretController;
 import dev.troupe.storage.binder.EphemeralVolumeController;
 import dev.troupe.storage.binder.PersistentVolumeBinder;
@@ -82,6 +50,14 @@ import dev.troupe.storage.binder.VolumeProtection;
 import dev.troupe.workload.claim.DeviceTaintEviction;
 import dev.troupe.workload.claim.ResourceClaimController;
 import dev.troupe.workload.job.OrphanedJobPods;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 
 /** All controllers that run once in a cluster. Control nodes, plans and the simulator start theirs from this table. */
 public final class SingletonTable {
@@ -94,7 +70,14 @@ public final class SingletonTable {
      * @param evictions a context whose client asks the disruption budgets
      * @param lastCharge when a former ledger of quotas may have charged its last write
      */
-    public record NodeParts(Pki pki, ControlNodeCipher cipher, TokenIssuer tokens, Authorizer authorizer, ObjectSharding entities, Controller.Context evictions, Supplier<Instant> lastCharge) {}
+    public record NodeParts(
+            Pki pki,
+            ControlNodeCipher cipher,
+            TokenIssuer tokens,
+            Authorizer authorizer,
+            ObjectSharding entities,
+            Controller.Context evictions,
+            Supplier<Instant> lastCharge) {}
 
     private final Config config;
     private final Kinds kinds;
@@ -111,7 +94,10 @@ public final class SingletonTable {
     }
 
     public static List<SingletonSpec> ofCopy(Config config, Kinds kinds, Scope scope) {
-        return new SingletonTable(config, kinds, null).all().filter(spec -> spec.scope() == scope && spec.enabled()).toList();
+        return new SingletonTable(config, kinds, null)
+                .all()
+                .filter(spec -> spec.scope() == scope && spec.enabled())
+                .toList();
     }
 
     private Stream<SingletonSpec> all() {
@@ -120,20 +106,26 @@ public final class SingletonTable {
 
     private List<SingletonSpec> workloads() {
         return List.of(
-            row("scheduler", PLANS, context -> Scheduler.create(SchedulerSettings.from(config), context)),
-            row("taint-eviction", PLANS, TaintEviction::create),
-            row("garbage-collector", PLANS, context -> GarbageCollector.create(context, kinds)),
-            row("custom-resource-definitions", PLANS, DefinitionController::create),
-            row("job-pod-finalizers", PLANS, OrphanedJobPods::create),
-            row("persistent-volume-binder", PLANS, this::binder),
-            row("ephemeral-volume", PLANS, EphemeralVolumeController::create),
-            row("volume-protection", PLANS, VolumeProtection::create),
-            row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
-            row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),
-            row("terminated-pods", SIMULATOR, context -> TerminatedPods.create(context, config)),
-            row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
-            row("controller-activator", CLUSTER_ONLY, context -> ControllerActivator.create(node().entities(), context.feed(), KindRegistry.controlled(kinds))),
-            row("rebalancer", CLUSTER_ONLY, _ -> Rebalancer.create(node().evictions(), config)).since(ClusterFeature.IDLE_SINGLETONS).onlyIf(config.getBoolean(Rebalancer.ENABLED)));
+                row("scheduler", PLANS, context -> Scheduler.create(SchedulerSettings.from(config), context)),
+                row("taint-eviction", PLANS, TaintEviction::create),
+                row("garbage-collector", PLANS, context -> GarbageCollector.create(context, kinds)),
+                row("custom-resource-definitions", PLANS, DefinitionController::create),
+                row("job-pod-finalizers", PLANS, OrphanedJobPods::create),
+                row("persistent-volume-binder", PLANS, this::binder),
+                row("ephemeral-volume", PLANS, EphemeralVolumeController::create),
+                row("volume-protection", PLANS, VolumeProtection::create),
+                row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
+                row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),
+                row("terminated-pods", SIMULATOR, context -> TerminatedPods.create(context, config)),
+                row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
+                row(
+                        "controller-activator",
+                        CLUSTER_ONLY,
+                        context -> ControllerActivator.create(
+                                node().entities(), context.feed(), KindRegistry.controlled(kinds))),
+                row("rebalancer", CLUSTER_ONLY, _ -> Rebalancer.create(node().evictions(), config))
+                        .since(ClusterFeature.IDLE_SINGLETONS)
+                        .onlyIf(config.getBoolean(Rebalancer.ENABLED)));
     }
 
     private List<SingletonSpec> network() {
@@ -141,27 +133,58 @@ public final class SingletonTable {
         boolean ingress = NetworkSwitches.from(config).enabled(NetworkPart.INGRESS);
         boolean balancer = NetworkSwitches.from(config).enabled(NetworkPart.LOAD_BALANCER);
         return List.of(
-            row("endpoints-controller", PLANS, context -> EndpointsController.create(config.getInt("troupe.api.port"), context)),
-            row("service-ip-repair-controller", SIMULATOR, context -> ServiceAllocationRepairer.create(ranges.nodePorts(), context)),
-            row("service-cidrs", CLUSTER_ONLY, context -> ServiceCidrController.create(ranges.clusterIps(context::feed), context)).since(ClusterFeature.SERVICE_CIDRS),
-            row("ingress-status-controller", CLUSTER_ONLY, IngressStatusController::create).onlyIf(ingress),
-            row("gateway-controller", CLUSTER_ONLY, GatewayController::create).since(ClusterFeature.GATEWAY_API).onlyIf(ingress),
-            row("load-balancer-controller", CLUSTER_ONLY, context -> LoadBalancerIpController.create(ranges.reserved(), context)).onlyIf(balancer),
-            row("bgp-peer-controller", CLUSTER_ONLY, BgpPeerStatusController::create).since(ClusterFeature.BGP).onlyIf(balancer));
+                row(
+                        "endpoints-controller",
+                        PLANS,
+                        context -> EndpointsController.create(config.getInt("troupe.api.port"), context)),
+                row(
+                        "service-ip-repair-controller",
+                        SIMULATOR,
+                        context -> ServiceAllocationRepairer.create(ranges.nodePorts(), context)),
+                row(
+                                "service-cidrs",
+                                CLUSTER_ONLY,
+                                context -> ServiceCidrController.create(ranges.clusterIps(context::feed), context))
+                        .since(ClusterFeature.SERVICE_CIDRS),
+                row("ingress-status-controller", CLUSTER_ONLY, IngressStatusController::create)
+                        .onlyIf(ingress),
+                row("gateway-controller", CLUSTER_ONLY, GatewayController::create)
+                        .since(ClusterFeature.GATEWAY_API)
+                        .onlyIf(ingress),
+                row(
+                                "load-balancer-controller",
+                                CLUSTER_ONLY,
+                                context -> LoadBalancerIpController.create(ranges.reserved(), context))
+                        .onlyIf(balancer),
+                row("bgp-peer-controller", CLUSTER_ONLY, BgpPeerStatusController::create)
+                        .since(ClusterFeature.BGP)
+                        .onlyIf(balancer));
     }
 
     private List<SingletonSpec> api() {
         return List.of(
-            row("clusterrole-aggregation", CLUSTER_ONLY, ClusterRoleAggregation::create),
-            row("flow-schema-controller", CLUSTER_ONLY, FlowSchemaController::create),
-            row("admission-policy-status", CLUSTER_ONLY, context -> PolicyStatusController.create(context, kinds)),
-            row("service-account-keys", CLUSTER_ONLY, context -> KeyRotation.create(context, node().cipher(), KeySchedule.from(config))),
-            row("service-account-tokens", CLUSTER_ONLY, context -> TokenSecretController.create(context, node().tokens(), authority(context))),
-            row("root-ca-publisher", CLUSTER_ONLY, context -> RootCaPublisher.create(context, authority(context))),
-            row("front-proxy-certificate", CLUSTER_ONLY, context -> FrontProxyCertificate.create(context, authority(context), node().cipher())),
-            row("certificate-signer", CLUSTER_ONLY, context -> CertificateSigner.create(context, node().pki()::authority, node().authorizer())),
-            row(QUOTAS, CLUSTER_ONLY, context -> QuotaLedger.create(context, kinds, node().lastCharge())),
-            row("event-expiry", CLUSTER_ONLY, EventExpiry::create));
+                row("clusterrole-aggregation", CLUSTER_ONLY, ClusterRoleAggregation::create),
+                row("flow-schema-controller", CLUSTER_ONLY, FlowSchemaController::create),
+                row("admission-policy-status", CLUSTER_ONLY, context -> PolicyStatusController.create(context, kinds)),
+                row(
+                        "service-account-keys",
+                        CLUSTER_ONLY,
+                        context -> KeyRotation.create(context, node().cipher(), KeySchedule.from(config))),
+                row(
+                        "service-account-tokens",
+                        CLUSTER_ONLY,
+                        context -> TokenSecretController.create(context, node().tokens(), authority(context))),
+                row("root-ca-publisher", CLUSTER_ONLY, context -> RootCaPublisher.create(context, authority(context))),
+                row(
+                        "front-proxy-certificate",
+                        CLUSTER_ONLY,
+                        context -> FrontProxyCertificate.create(context, authority(context), node().cipher())),
+                row(
+                        "certificate-signer",
+                        CLUSTER_ONLY,
+                        context -> CertificateSigner.create(context, node().pki()::authority, node().authorizer())),
+                row(QUOTAS, CLUSTER_ONLY, context -> QuotaLedger.create(context, kinds, node().lastCharge())),
+                row("event-expiry", CLUSTER_ONLY, EventExpiry::create));
     }
 
     private static SingletonSpec row(String name, Scope scope, Function<Controller.Context, Behavior<?>> behavior) {
@@ -177,10 +200,14 @@ public final class SingletonTable {
             return PersistentVolumeBinder.create(context);
         }
         boolean isDefault = config.getValue(KeepTimes.VOLUMES).origin().resource() != null;
-        return PersistentVolumeBinder.create(context, isDefault ? null : config.getDuration(KeepTimes.VOLUMES), config.getString("troupe.machine.name"));
+        return PersistentVolumeBinder.create(
+                context,
+                isDefault ? null : config.getDuration(KeepTimes.VOLUMES),
+                config.getString("troupe.machine.name"));
     }
 
     private Supplier<String> authority(Controller.Context context) {
-        return () -> CaRotationAgent.published(node().pki().trusted(), context.feed()).pem();
+        return () -> CaRotationAgent.published(node().pki().trusted(), context.feed())
+                .pem();
     }
 }

@@ -1,59 +1,34 @@
 package dev.troupe.controllermanager;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.Objects;
-
-import java.util.concurrent.CompletionStage;
-
-import java.util.function.Supplier;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.List;
-
-import dev.troupe.protocol.controller.EventRecorder;
-
-import dev.troupe.protocol.controller.Controller;
-
-import dev.troupe.protocol.node.ClusterVersion;
-
-import java.util.concurrent.atomic.AtomicReference;
-
-import java.time.InstantSource;
-
-import dev.troupe.testkit.InMemoryCluster;
-
-import java.time.Duration;
-
-import dev.troupe.cluster.membership.LivenessInterceptor;
-
-import org.apache.pekko.Done;
-
-import org.apache.pekko.pattern.StatusReply;
-
-import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-
-import java.util.Optional;
-
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-
-import dev.troupe.controller.HealthQuery;
-
 import com.typesafe.config.ConfigFactory;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.AfterEach;
-
-import org.apache.pekko.actor.typed.ActorRef;
-
+import dev.troupe.cluster.membership.LivenessInterceptor;
+import dev.troupe.controller.HealthQuery;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.node.ClusterFeature;
-
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.testkit.InMemoryCluster;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
+import org.apache.pekko.pattern.StatusReply;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class ClusterSingletonsTest {
     private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
@@ -69,10 +44,15 @@ class ClusterSingletonsTest {
     }
 
     private static SingletonSpec failing(String name, ClusterFeature feature, boolean enabled) {
-        return new SingletonSpec(name, SingletonSpec.Scope.CLUSTER_ONLY, feature, enabled, _ -> Behaviors.<HealthQuery>receiveMessage(query -> {
-            query.answer().accept(Optional.of("it is broken"));
-            return Behaviors.same();
-        }));
+        return new SingletonSpec(
+                name,
+                SingletonSpec.Scope.CLUSTER_ONLY,
+                feature,
+                enabled,
+                _ -> Behaviors.<HealthQuery>receiveMessage(query -> {
+                    query.answer().accept(Optional.of("it is broken"));
+                    return Behaviors.same();
+                }));
     }
 
     private boolean isIdle(ActorRef<Object> singleton) {
@@ -87,17 +67,25 @@ class ClusterSingletonsTest {
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         InMemoryCluster objects = new InMemoryCluster(InstantSource.system());
         AtomicReference<ClusterVersion> version = new AtomicReference<>(new ClusterVersion(2));
-        ClusterSingletons singletons = ClusterSingletons.start(kit.system(),
-                List.of(failing("old", ClusterFeature.BASE, true), failing("new", ClusterFeature.BGP, true), failing("off", ClusterFeature.BASE, false)),
-                new Controller.Context(objects, objects, EventRecorder.NONE, InstantSource.system()), version::get);
+        ClusterSingletons singletons = ClusterSingletons.start(
+                kit.system(),
+                List.of(
+                        failing("old", ClusterFeature.BASE, true),
+                        failing("new", ClusterFeature.BGP, true),
+                        failing("off", ClusterFeature.BASE, false)),
+                new Controller.Context(objects, objects, EventRecorder.NONE, InstantSource.system()),
+                version::get);
 
         assertThat(singletons.checks()).containsOnlyKeys("old", "new");
         assertThat(isIdle(singletons.get("old"))).isFalse();
         assertThat(isIdle(singletons.get("new"))).isTrue();
-        Supplier<CompletionStage<String>> check = Objects.requireNonNull(singletons.checks().get("new"));
+        Supplier<CompletionStage<String>> check =
+                Objects.requireNonNull(singletons.checks().get("new"));
         assertThat(check.get()).isCompletedWithValue("");
 
         version.set(ClusterVersion.CURRENT);
-        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> check.get().toCompletableFuture().join().equals("it is broken"));
+        await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(() -> check.get().toCompletableFuture().join().equals("it is broken"));
     }
 }

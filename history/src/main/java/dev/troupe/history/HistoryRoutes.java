@@ -1,70 +1,38 @@
 package dev.troupe.history;
 
-import dev.troupe.api.openapi.OpenApiDocuments;
-
-import dev.troupe.apiserver.health.HealthHandler;
-
-import dev.troupe.apiserver.discovery.NonResourceRoutes;
-
-import dev.troupe.apiserver.resource.ResourceRegistry;
-
-import dev.troupe.apiserver.review.Review;
-
-import dev.troupe.apiserver.review.Reviews;
-
 import dev.troupe.api.KindDefinition;
-
-import java.util.List;
-
-import dev.troupe.history.policy.PolicyTrialRoute;
-
-import dev.troupe.history.undo.UndoRoute;
-
-import dev.troupe.history.why.WhyRoute;
-
-import dev.troupe.history.query.MarksRoute;
-
-import dev.troupe.history.query.VersionsRoute;
-
-import dev.troupe.history.query.KeptRoute;
-
-import dev.troupe.history.blame.BlameRoute;
-
-import dev.troupe.history.past.MomentRoute;
-
-import dev.troupe.history.query.HistoryRoute;
-
-import java.util.Map;
-
-import dev.troupe.history.query.HistoryParts;
-
+import dev.troupe.api.openapi.OpenApiDocuments;
 import dev.troupe.apiserver.ApiServerPorts;
-
-import dev.troupe.apiserver.verb.ApiRequest;
-
-import dev.troupe.apiserver.resource.ServedResource;
-
-import java.util.function.Function;
-
-import dev.troupe.apiserver.flowcontrol.FlowControl;
-
-import dev.troupe.apiserver.request.PastPath;
-
-import dev.troupe.protocol.object.UserInfo;
-
-import dev.troupe.httpserver.RequestContext;
-
-import dev.troupe.httpserver.RequestInfo;
-
-import dev.troupe.history.past.PastApi;
-
-import dev.troupe.history.query.HistoryHandler;
-
-import dev.troupe.history.past.Catalogs;
-
-import dev.troupe.protocol.simulation.Planner;
-
 import dev.troupe.apiserver.HistoryApi;
+import dev.troupe.apiserver.discovery.NonResourceRoutes;
+import dev.troupe.apiserver.flowcontrol.FlowControl;
+import dev.troupe.apiserver.health.HealthHandler;
+import dev.troupe.apiserver.request.PastPath;
+import dev.troupe.apiserver.resource.ResourceRegistry;
+import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.apiserver.review.Review;
+import dev.troupe.apiserver.review.Reviews;
+import dev.troupe.apiserver.verb.ApiRequest;
+import dev.troupe.history.blame.BlameRoute;
+import dev.troupe.history.past.Catalogs;
+import dev.troupe.history.past.MomentRoute;
+import dev.troupe.history.past.PastApi;
+import dev.troupe.history.policy.PolicyTrialRoute;
+import dev.troupe.history.query.HistoryHandler;
+import dev.troupe.history.query.HistoryParts;
+import dev.troupe.history.query.HistoryRoute;
+import dev.troupe.history.query.KeptRoute;
+import dev.troupe.history.query.MarksRoute;
+import dev.troupe.history.query.VersionsRoute;
+import dev.troupe.history.undo.UndoRoute;
+import dev.troupe.history.why.WhyRoute;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.simulation.Planner;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The table of the history's routes.
@@ -75,7 +43,13 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
     @Override
     public HistoryApi create(HistoryApi.ServerParts server) {
         ApiServerPorts ports = server.ports();
-        HistoryParts parts = new HistoryParts(ports.history(), server.authorizer(), ports.feed(), ports.kinds(), ports.clock(), server.verbs().workers());
+        HistoryParts parts = new HistoryParts(
+                ports.history(),
+                server.authorizer(),
+                ports.feed(),
+                ports.kinds(),
+                ports.clock(),
+                server.verbs().workers());
         Map<String, HistoryRoute> routes = Map.of(
                 "get at", new MomentRoute(parts),
                 "get blame", new BlameRoute(parts),
@@ -86,7 +60,9 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
                 "post undo", new UndoRoute(parts, server.loopback()),
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()),
                 "post plan", new PlanRoute(planner));
-        return new Served(new HistoryHandler(parts, routes), new PastApi(parts, catalogs(server), server.verbs(), server.watches()));
+        return new Served(
+                new HistoryHandler(parts, routes),
+                new PastApi(parts, catalogs(server), server.verbs(), server.watches()));
     }
 
     private static Catalogs catalogs(HistoryApi.ServerParts server) {
@@ -97,8 +73,15 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
                 .toList();
         return new Catalogs(
                 ports.history(),
-                kinds -> new ResourceRegistry(kinds, ofCaller, List.of(), ports.hooks().conversions(), ports.feed()),
-                served -> new NonResourceRoutes(new HealthHandler(ports.checks()), served, OpenApiDocuments.builtIn(), server.address(), ports.issuer(), (_, document) -> document));
+                kinds -> new ResourceRegistry(
+                        kinds, ofCaller, List.of(), ports.hooks().conversions(), ports.feed()),
+                served -> new NonResourceRoutes(
+                        new HealthHandler(ports.checks()),
+                        served,
+                        OpenApiDocuments.builtIn(),
+                        server.address(),
+                        ports.issuer(),
+                        (_, document) -> document));
     }
 
     private record Served(HistoryHandler handler, PastApi past) implements HistoryApi {
@@ -108,7 +91,13 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
         }
 
         @Override
-        public void servePast(PastPath path, RequestInfo info, UserInfo caller, RequestContext requestContext, FlowControl flows, Function<ServedResource, ApiRequest> request) {
+        public void servePast(
+                PastPath path,
+                RequestInfo info,
+                UserInfo caller,
+                RequestContext requestContext,
+                FlowControl flows,
+                Function<ServedResource, ApiRequest> request) {
             past.serve(path, info, caller, requestContext, flows, request);
         }
     }

@@ -1,14 +1,13 @@
 package dev.troupe.history;
 
-import dev.troupe.apiserver.FakeHistory;
-import dev.troupe.apiserver.ServerFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.FakeHistory;
+import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.protocol.history.DroppedHistory;
 import dev.troupe.protocol.history.JournalSpace;
 import dev.troupe.protocol.history.SpaceReport;
@@ -129,9 +128,10 @@ class DroppedHistoryTest {
         assertThat(server.post("/troupe/space", "").statusCode()).isEqualTo(400);
     }
 
-@Test
-void theReportOfAnUndoSaysWhatIsMissing() throws Exception {
-String report = server.post("/troupe/undo", "{\"namespace\": \"default\", \"to\": \"5\"}").body();
-assertThat(Json.read(report).path("missing").toString()).contains("noisy at revision 5 was dropped");
-}
+    @Test
+    void theReportOfAnUndoSaysWhatIsMissing() throws Exception {
+        String report = server.post("/troupe/undo", "{\"namespace\": \"default\", \"to\": \"5\"}")
+                .body();
+        assertThat(Json.read(report).path("missing").toString()).contains("noisy at revision 5 was dropped");
+    }
 }

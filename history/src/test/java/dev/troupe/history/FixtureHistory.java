@@ -1,8 +1,7 @@
 package dev.troupe.history;
 
-import dev.troupe.protocol.simulation.Planner;
-
 import dev.troupe.apiserver.HistoryApi;
+import dev.troupe.protocol.simulation.Planner;
 
 /** Gives each {@code ServerFixture} of this module the history's routes. */
 public final class FixtureHistory implements HistoryApi.Factory {

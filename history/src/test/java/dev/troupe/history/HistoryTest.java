@@ -1,8 +1,5 @@
 package dev.troupe.history;
 
-import dev.troupe.apiserver.ServerFixture;
-import dev.troupe.apiserver.WrittenHistory;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.apiserver.WrittenHistory;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
 import dev.troupe.protocol.journal.ChangeType;

@@ -1,13 +1,12 @@
 package dev.troupe.multijvm;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.consistency.fault.TestLogs;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdSettings;

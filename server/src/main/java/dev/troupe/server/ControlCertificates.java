@@ -1,23 +1,21 @@
 package dev.troupe.server;
 
-import dev.troupe.pki.CertificateAuthority;
-
-import dev.troupe.certificates.rotation.ControlCaRotation;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
-import dev.troupe.pki.Revocation;
-import dev.troupe.pki.RevocationList;
+import dev.troupe.certificates.rotation.ControlCaRotation;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.CertificateMetrics;
 import dev.troupe.pki.AuthorityFile;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.CaRotation;
+import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.Revocation;
+import dev.troupe.pki.RevocationList;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.server.settings.NodeConfig;
 import java.io.IOException;
@@ -50,7 +48,8 @@ public record ControlCertificates(
         NodeAccessSettings access,
         Function<Instant, Pki> opener,
         SharedCertificate shared,
-        InstantSource clock) implements ControlCaRotation.OwnCertificates {
+        InstantSource clock)
+        implements ControlCaRotation.OwnCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(ControlCertificates.class);
     private static final Duration FIRST_LOOK = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
@@ -116,8 +115,8 @@ public record ControlCertificates(
      *
      * @param keyPem the key of the new CA
      */
-@Override
-public void follow(CaRotation rotation, String keyPem) throws IOException {
+    @Override
+    public void follow(CaRotation rotation, String keyPem) throws IOException {
         Pki.withLock(node.pki(), () -> {
             CaFiles.follow(node.pki(), rotation, keyPem);
             new AuthorityFile(identities).follow(rotation);
@@ -177,6 +176,8 @@ public void follow(CaRotation rotation, String keyPem) throws IOException {
         }
     }
 
-@Override
-public CertificateAuthority authority(Instant now) { return opener.apply(now).authority(); }
+    @Override
+    public CertificateAuthority authority(Instant now) {
+        return opener.apply(now).authority();
+    }
 }

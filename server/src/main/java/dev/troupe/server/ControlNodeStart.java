@@ -1,19 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.controllermanager.ClusterSingletons;
-
-import dev.troupe.cluster.succession.Succession;
-import dev.troupe.cluster.succession.FormerControlNodes;
-import dev.troupe.certificates.rotation.CaRotationAgent;
-import dev.troupe.certificates.rotation.ControlCaRotation;
-import dev.troupe.cluster.join.MoveAnnouncement;
-import dev.troupe.cluster.succession.SuccessorCheck;
-import dev.troupe.cluster.bootstrap.ExpectedJournal;
-
-import dev.troupe.history.HistoryRoutes;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.addons.AddOns;
@@ -24,14 +10,20 @@ import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.Backups;
+import dev.troupe.certificates.rotation.CaRotationAgent;
+import dev.troupe.certificates.rotation.ControlCaRotation;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.cluster.failover.Failover;
 import dev.troupe.cluster.join.JoiningSettings;
-import dev.troupe.cluster.lease.LeaseQuestions;
-import dev.troupe.cluster.lease.RestartGraces;
-import dev.troupe.cluster.lease.Voters;
+import dev.troupe.cluster.join.MoveAnnouncement;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
+import dev.troupe.cluster.succession.FormerControlNodes;
+import dev.troupe.cluster.succession.Succession;
+import dev.troupe.cluster.succession.SuccessorCheck;
+import dev.troupe.controllermanager.ClusterSingletons;
+import dev.troupe.history.HistoryRoutes;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.server.KubeletServer;
 import dev.troupe.persistence.PersistenceSettings;
@@ -44,6 +36,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.JournalIdentity;
 import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.time.BackOff;

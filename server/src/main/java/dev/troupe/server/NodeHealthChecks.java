@@ -1,11 +1,10 @@
 package dev.troupe.server;
 
-import dev.troupe.controllermanager.ClusterSingletons;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.health.HealthChecks;
+import dev.troupe.controllermanager.ClusterSingletons;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
@@ -55,7 +54,9 @@ public final class NodeHealthChecks {
                 "change-feed",
                 () -> trouble(persistence.feed().catchUp(), "this node does not receive the commits of the others"));
         readiness.put("entities", () -> trouble(objects.get(ANY), "the entity of " + ANY + " does not answer"));
-        services.checks().forEach((name, check) -> readiness.put(name, () -> told(check.get(), "the " + name + " does not answer")));
+        services.checks()
+                .forEach((name, check) ->
+                        readiness.put(name, () -> told(check.get(), "the " + name + " does not answer")));
         readiness.put(
                 "shutdown",
                 () -> CoordinatedShutdown.get(system).getShutdownReason().map(why -> "this node stops: " + why));

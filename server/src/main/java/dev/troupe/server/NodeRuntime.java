@@ -1,9 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.version.TroupeVersion;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -35,17 +31,15 @@ import dev.troupe.node.userns.UserNamespaces;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.KeepTimes;
-import dev.troupe.protocol.join.CaRotationKeys;
-import dev.troupe.protocol.join.EndpointOrder;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.NetworkChange;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
-import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeManager;
@@ -60,6 +54,7 @@ import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.version.TroupeVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -138,9 +133,10 @@ final class NodeRuntime {
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
                 .withValue(NETWORK, ConfigValueFactory.fromAnyRef(NetworkChange.annotation(ranges.current())))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
-for (String name : ClusterVersion.NODE_ANNOTATIONS) {
-agent = agent.withValue("annotations." + ConfigUtil.quoteString(name), ConfigValueFactory.fromAnyRef("true"));
-}
+        for (String name : ClusterVersion.NODE_ANNOTATIONS) {
+            agent = agent.withValue(
+                    "annotations." + ConfigUtil.quoteString(name), ConfigValueFactory.fromAnyRef("true"));
+        }
         if (node.runtime().equals("simulated")) {
             NoImages none = new NoImages(node.data());
             SimulatedRuntime simulated = config.getBoolean(FORK)

@@ -1,33 +1,5 @@
 package dev.troupe.server;
 
-import dev.troupe.cluster.membership.MemberVersions;
-
-import dev.troupe.simulation.copy.CopyLimits;
-
-import dev.troupe.simulation.ClusterPlanner;
-
-import dev.troupe.simulation.copy.CopyParts;
-
-import dev.troupe.apiserver.eviction.EvictionClient;
-
-import dev.troupe.controllermanager.SingletonTable;
-
-import java.time.Instant;
-
-import java.util.function.Supplier;
-
-import dev.troupe.protocol.simulation.Planner;
-
-import dev.troupe.controllermanager.ClusterSingletons;
-
-import dev.troupe.pki.Pki;
-
-import org.apache.pekko.cluster.typed.Cluster;
-
-import dev.troupe.controllermanager.KindRegistry;
-
-import dev.troupe.cluster.bootstrap.ExpectedJournal;
-
 import com.typesafe.config.Config;
 import dev.troupe.admission.AdmissionChain;
 import dev.troupe.admission.AdmissionSettings;
@@ -36,13 +8,21 @@ import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.authentication.Tokens;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberRemoval;
+import dev.troupe.cluster.membership.MemberVersions;
 import dev.troupe.controller.CountingClient;
 import dev.troupe.controller.LimitedWrites;
+import dev.troupe.controllermanager.ClusterSingletons;
+import dev.troupe.controllermanager.KindRegistry;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
+import dev.troupe.controllermanager.SingletonTable;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.persistence.Persistence;
+import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -52,6 +32,7 @@ import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.ReplicaReads;
@@ -61,13 +42,18 @@ import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
 import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.serviceaccount.TokenRequests;
+import dev.troupe.simulation.ClusterPlanner;
+import dev.troupe.simulation.copy.CopyLimits;
+import dev.troupe.simulation.copy.CopyParts;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -211,19 +197,43 @@ public record ObjectLayer(
         return new ReplicaReads(objects, feed(), key -> persistence.group().isPresent() && !entities.isAtHand(key));
     }
 
-/** This node must be a member of the cluster. */
-ClusterSingletons startSingletons(ActorSystem<?> system, Config config, Pki pki) {
-// Only the charges of this node are known.
-Supplier<Instant> lastCharge = () -> Cluster.get(system).state().members().size() <= 1 ? quotas.last() : controllers.clock().instant();
-var node = new SingletonTable.NodeParts(pki, access.cipher(), access.accounts().issuer(), access.authorizer(), entities, componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()), lastCharge);
-ClusterSingletons started = ClusterSingletons.start(system, SingletonTable.ofNode(config, kinds, node), controllers, () -> MemberVersions.lowest(Cluster.get(system)));
-quotas.connect(started.get(SingletonTable.QUOTAS));
-return started;
-}
+    /** This node must be a member of the cluster. */
+    ClusterSingletons startSingletons(ActorSystem<?> system, Config config, Pki pki) {
+        // Only the charges of this node are known.
+        Supplier<Instant> lastCharge =
+                () -> Cluster.get(system).state().members().size() <= 1
+                        ? quotas.last()
+                        : controllers.clock().instant();
+        var node = new SingletonTable.NodeParts(
+                pki,
+                access.cipher(),
+                access.accounts().issuer(),
+                access.authorizer(),
+                entities,
+                componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()),
+                lastCharge);
+        ClusterSingletons started = ClusterSingletons.start(
+                system,
+                SingletonTable.ofNode(config, kinds, node),
+                controllers,
+                () -> MemberVersions.lowest(Cluster.get(system)));
+        quotas.connect(started.get(SingletonTable.QUOTAS));
+        return started;
+    }
 
-/** For {@code troupe plan}. */
-Planner planner(ActorSystem<?> system, Config config) {
-CopyParts parts = CopyParts.of(config, feed(), kinds, access.authorizer(), NodeLeaseSetup.defaultStopAfter(system), controllers.clock());
-return new ClusterPlanner(parts, CopyLimits.USUAL, access.authorizer(), () -> persistence.group().isPresent());
-}
+    /** For {@code troupe plan}. */
+    Planner planner(ActorSystem<?> system, Config config) {
+        CopyParts parts = CopyParts.of(
+                config,
+                feed(),
+                kinds,
+                access.authorizer(),
+                NodeLeaseSetup.defaultStopAfter(system),
+                controllers.clock());
+        return new ClusterPlanner(
+                parts,
+                CopyLimits.USUAL,
+                access.authorizer(),
+                () -> persistence.group().isPresent());
+    }
 }

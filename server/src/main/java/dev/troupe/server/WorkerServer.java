@@ -1,9 +1,8 @@
 package dev.troupe.server;
 
-import dev.troupe.certificates.rotation.CaRotationAgent;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.certificates.rotation.CaRotationAgent;
 import dev.troupe.cluster.membership.NodeTlsContext;
 import dev.troupe.cluster.membership.Watchdog;
 import dev.troupe.controller.CountingClient;

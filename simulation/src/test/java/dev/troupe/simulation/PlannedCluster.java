@@ -1,6 +1,5 @@
 package dev.troupe.simulation;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +13,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
 import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.authorization.Authorizer;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -23,7 +23,6 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.scheduler.SchedulerSettings;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.simulation.copy.ClusterCopy;
 import dev.troupe.simulation.copy.CopyLimits;
 import dev.troupe.simulation.copy.CopyParts;

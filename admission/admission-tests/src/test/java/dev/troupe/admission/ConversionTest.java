@@ -1,7 +1,5 @@
 package dev.troupe.admission;
 
-import dev.troupe.apiserver.WebhookServer;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,6 +11,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.apiserver.WebhookServer;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.customresource.CustomDefinition;

@@ -1,7 +1,5 @@
 package dev.troupe.admission;
 
-import dev.troupe.apiserver.WebhookServer;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +10,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.ProxyTest;
 import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.apiserver.WebhookServer;
 import dev.troupe.testkit.Builders;
 import java.io.IOException;
 import java.net.http.HttpResponse;

@@ -1,11 +1,6 @@
 package dev.troupe.apiserver.audit;
 
-import java.util.Arrays;
-
-import java.util.stream.Stream;
-
 import dev.troupe.api.ConfigTree;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.YamlDocuments;
 import dev.troupe.apiserver.audit.AuditRule.GroupResources;
@@ -13,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads a policy: a {@code Policy} of {@code audit.k8s.io/v1} in YAML or JSON. Unlike kube-apiserver it refuses unknown
@@ -27,16 +24,16 @@ public final class PolicyFile {
     private static final Pattern GROUP =
             Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
 
-private static final Set<String> RULE_FIELDS = Set.of(
-                "level",
-                "users",
-                "userGroups",
-                "verbs",
-                "resources",
-                "namespaces",
-                "nonResourceURLs",
-                "omitStages",
-                "omitManagedFields");
+    private static final Set<String> RULE_FIELDS = Set.of(
+            "level",
+            "users",
+            "userGroups",
+            "verbs",
+            "resources",
+            "namespaces",
+            "nonResourceURLs",
+            "omitStages",
+            "omitManagedFields");
 
     private PolicyFile() {}
 
@@ -73,7 +70,8 @@ private static final Set<String> RULE_FIELDS = Set.of(
 
     private static AuditRule rule(ConfigTree rule) {
         List<GroupResources> resources = new ArrayList<>();
-        rule.children("resources", Set.of("group", "resources", "resourceNames")).forEach(item -> resources.add(resources(item)));
+        rule.children("resources", Set.of("group", "resources", "resourceNames"))
+                .forEach(item -> resources.add(resources(item)));
         List<String> namespaces = rule.texts("namespaces");
         List<String> paths = rule.texts("nonResourceURLs");
         for (String path : paths) {
@@ -119,13 +117,17 @@ private static final Set<String> RULE_FIELDS = Set.of(
         return stages;
     }
 
-private static void require(ConfigTree policy, String field, String value) {
-if (!policy.text(field).equals(value)) {
-policy.forbidden(field, "must be " + value + ", but is \"" + policy.text(field) + '"');
-}
-}
+    private static void require(ConfigTree policy, String field, String value) {
+        if (!policy.text(field).equals(value)) {
+            policy.forbidden(field, "must be " + value + ", but is \"" + policy.text(field) + '"');
+        }
+    }
 
-private static <T> T choice(String path, String name, T[] values) {
-return Stream.of(values).filter(value -> value.toString().equals(name)).findFirst().orElseThrow(() -> new IllegalArgumentException(path + ": \"" + name + "\" is unknown; allowed are " + Arrays.toString(values)));
-}
+    private static <T> T choice(String path, String name, T[] values) {
+        return Stream.of(values)
+                .filter(value -> value.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        path + ": \"" + name + "\" is unknown; allowed are " + Arrays.toString(values)));
+    }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.eviction;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -11,6 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.PodLifecycle;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
@@ -62,8 +61,7 @@ public final class EvictionClient implements ObjectClient {
     private CompletionStage<WriteResponse> evict(WriteRequest.Update eviction, int attempts) {
         return entities.get(eviction.key()).thenCompose(pod -> {
             String phase = Json.text(pod.tree().path("status"), "phase");
-            boolean over = PodLifecycle.isFinished(phase)
-                    || pod.header().terminating();
+            boolean over = PodLifecycle.isFinished(phase) || pod.header().terminating();
             if (over) {
                 return entities.write(eviction);
             }

@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.protocol.node.NodeAddress;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -13,6 +11,7 @@ import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.node.NodeAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

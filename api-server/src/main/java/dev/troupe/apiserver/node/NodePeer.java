@@ -1,10 +1,7 @@
 package dev.troupe.apiserver.node;
 
 import dev.troupe.pki.ClientCertificates;
-import dev.troupe.authorization.NodeAuthorizer;
 import io.vertx.core.Future;
-import java.security.cert.X509Certificate;
-import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Checks the identity of the node at the other end of a TLS connection. */
 public final class NodePeer {
     private NodePeer() {}
-
 
     /** As {@link ClientCertificates#isOfNode}, for the clients of Vert.x. */
     public static Future<Void> check(@Nullable SSLSession session, String node) {

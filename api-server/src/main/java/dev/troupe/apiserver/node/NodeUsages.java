@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.protocol.node.NodeAddress;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -14,6 +12,7 @@ import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.node.NodeAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.protocol.node.NodeAddress;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -10,6 +8,7 @@ import dev.troupe.kubeletapi.stream.PodAccess;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ContainerChoice;
 import io.fabric8.kubernetes.api.model.Pod;

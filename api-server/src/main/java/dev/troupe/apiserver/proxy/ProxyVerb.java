@@ -1,10 +1,7 @@
 package dev.troupe.apiserver.proxy;
 
-import dev.troupe.pki.ClientCertificates;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Resources;
-import dev.troupe.apiserver.node.NodePeer;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.Verb;
 import dev.troupe.authentication.ForeignPages;
@@ -21,6 +18,7 @@ import dev.troupe.httpserver.PathParts;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.pki.ClientCertificates;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;

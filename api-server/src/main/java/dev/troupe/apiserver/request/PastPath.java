@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.request;
 
-import java.util.Set;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.httpserver.PathParts;
@@ -12,6 +10,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,6 @@ public record PastPath(String moment, String rest) {
             "selfsubjectaccessreviews.authorization.k8s.io",
             "selfsubjectrulesreviews.authorization.k8s.io",
             "selfsubjectreviews.authentication.k8s.io");
-
 
     private static final Set<String> READING = Set.of("get", "head", "list", "watch");
     private static final String PREFIX = HistoryPaths.AT + '/';
@@ -87,12 +85,10 @@ public record PastPath(String moment, String rest) {
                 + " (1234@2026-12-01T18:00:00Z); " + HistoryPaths.AT + "?at=10m finds the path of a moment");
     }
 
-
     /** Whether a request creates one of {@link #ABOUT_THE_CALLER}. */
     public static boolean isAboutTheCaller(RequestInfo info) {
         return info.verb().equals("create") && ABOUT_THE_CALLER.contains(info.groupResource());
     }
-
 
     /** @throws ApiException 405 for a write, and for what needs a running container */
     public void requireReading(RequestInfo info) {
@@ -105,5 +101,4 @@ public record PastPath(String moment, String rest) {
             throw ApiException.methodNotAllowed(shown + ", and the past is read-only");
         }
     }
-
 }

@@ -1,11 +1,10 @@
 package dev.troupe.apiserver.table;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodLifecycle;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,8 +1,7 @@
 package dev.troupe.apiserver.table;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.PodLifecycle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,10 +1,9 @@
 package dev.troupe.apiserver.table;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodLifecycle;
 import java.util.HashSet;
 import java.util.Set;
 

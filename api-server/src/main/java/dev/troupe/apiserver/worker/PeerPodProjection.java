@@ -1,19 +1,16 @@
 package dev.troupe.apiserver.worker;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.PodLifecycle;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The fields of other nodes' pods and of namespaces that workers may see: those that network policies use. */
 final class PeerPodProjection {
-
 
     private PeerPodProjection() {}
 

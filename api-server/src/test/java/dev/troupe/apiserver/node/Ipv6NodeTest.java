@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.node;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -9,8 +7,8 @@ import dev.troupe.api.Authority;
 import dev.troupe.apiserver.FakeRuntime;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.kubeletapi.NodeTrust;
-import dev.troupe.node.server.KubeletServer;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.node.NodePaths;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

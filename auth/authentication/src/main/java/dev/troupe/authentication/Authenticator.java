@@ -1,8 +1,7 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.ClientCertificates;
-
 import dev.troupe.api.ApiException;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.protocol.object.UserInfo;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Histogram;

@@ -1,8 +1,7 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.ClientCertificates;
-
 import dev.troupe.pki.Authorities;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.protocol.log.FailureLog;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

@@ -1,8 +1,7 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.pki.BootstrapToken;
-
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.UserInfo;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,6 @@ package dev.troupe.authentication;
 
 import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.RevocationList;
-
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import io.vertx.core.http.HttpConnection;

@@ -1,12 +1,11 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.BootstrapTokenSecret;
-import dev.troupe.pki.BootstrapToken;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.pki.BootstrapToken;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import java.time.Instant;

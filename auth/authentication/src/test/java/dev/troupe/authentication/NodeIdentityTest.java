@@ -1,10 +1,9 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.ClientCertificates;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.object.UserInfo;

@@ -1,12 +1,11 @@
 package dev.troupe.authentication;
 
-import dev.troupe.pki.RevocationList;
-import dev.troupe.pki.Revocation;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.pki.CertificateAuthority;
+import dev.troupe.pki.Revocation;
+import dev.troupe.pki.RevocationList;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.troupe.authorization;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Resources;
-import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.node.WorkerPaths;
@@ -82,7 +82,8 @@ public final class Authorizer {
 
     /** Empty if the caller may; else kube-apiserver's sentence about who may not do what, and why. */
     public Optional<String> whyForbidden(UserInfo caller, RequestInfo info, Query query) {
-        return refusal(caller, info, query).map(why -> text(caller, HistoryPaths.authorizedAs(info)) + (why.isEmpty() ? "" : ": " + why));
+        return refusal(caller, info, query)
+                .map(why -> text(caller, HistoryPaths.authorizedAs(info)) + (why.isEmpty() ? "" : ": " + why));
     }
 
     /** Empty if the caller may; else the reason, "" if no rule allows the request. */

@@ -31,13 +31,15 @@ public final class HistoryPaths {
                 && (info.path().equals(AT) || info.path().startsWith(AT + '/'));
     }
 
-/**
- * The request whose permission this one needs. An undo only reads versions and writes objects as its caller, and each of
- * these requests is authorized by itself.
- */
-static RequestInfo authorizedAs(RequestInfo info) {
-return info.isPostTo(PREFIX + "undo") ? new RequestInfo(false, "get", PREFIX + "versions", "", "", "", "", "", "") : info;
-}
+    /**
+     * The request whose permission this one needs. An undo only reads versions and writes objects as its caller, and each of
+     * these requests is authorized by itself.
+     */
+    static RequestInfo authorizedAs(RequestInfo info) {
+        return info.isPostTo(PREFIX + "undo")
+                ? new RequestInfo(false, "get", PREFIX + "versions", "", "", "", "", "", "")
+                : info;
+    }
 
     /** Whether a path is one of them. */
     public static boolean covers(String path) {

@@ -1,12 +1,5 @@
 package dev.troupe.pki;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
-
-import org.jspecify.annotations.Nullable;
-
-import javax.net.ssl.SSLSession;
-
-
 import dev.troupe.protocol.object.UserInfo;
 import java.net.Socket;
 import java.security.cert.Certificate;
@@ -19,9 +12,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies client certificates. The TLS handshake accepts any certificate and proves that the client has its key.
@@ -138,20 +134,21 @@ public final class ClientCertificates {
         }
     }
 
-/**
- * Whether a server is the expected node: other nodes of the cluster have certificates of the same CA.
- *
- * @param session a connection whose certificate has been verified with the CA
- */
-public static boolean isOfNode(@Nullable SSLSession session, String node) {
-try {
-if (session == null || !(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
-return false;
-}
-UserInfo peer = subject(certificate);
-return peer.user().equals(NodeIdentity.USER_PREFIX + node) && peer.groups().contains(NodeIdentity.NODES);
-} catch (SSLPeerUnverifiedException e) {
-return false;
-}
-}
+    /**
+     * Whether a server is the expected node: other nodes of the cluster have certificates of the same CA.
+     *
+     * @param session a connection whose certificate has been verified with the CA
+     */
+    public static boolean isOfNode(@Nullable SSLSession session, String node) {
+        try {
+            if (session == null || !(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
+                return false;
+            }
+            UserInfo peer = subject(certificate);
+            return peer.user().equals(NodeIdentity.USER_PREFIX + node)
+                    && peer.groups().contains(NodeIdentity.NODES);
+        } catch (SSLPeerUnverifiedException e) {
+            return false;
+        }
+    }
 }

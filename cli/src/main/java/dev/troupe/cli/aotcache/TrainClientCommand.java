@@ -1,19 +1,16 @@
 package dev.troupe.cli.aotcache;
 
-import dev.troupe.client.CommandTable;
-
-import dev.troupe.client.CommandRunner;
-
-import dev.troupe.client.command.StatusCommand;
-
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigValueFactory;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.JvmOptions;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.preflight.Preflight;
+import dev.troupe.client.CommandRunner;
+import dev.troupe.client.CommandTable;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.command.StatusCommand;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.persistence.database.EmbeddedPostgres;
@@ -28,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -39,7 +35,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "train-client", hidden = true, description = "Uses a node as commands do; train-run calls this.")
 public final class TrainClientCommand implements Callable<Integer> {
     private static final List<String> PACKAGES = TrainingClasses.directories(
-            UpCommand.class, StatusCommand.class,
+            UpCommand.class,
+            StatusCommand.class,
             Credentials.class,
             RestClient.class,
             ClusterState.class,
@@ -59,7 +56,8 @@ public final class TrainClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        CommandRunner.commandLine(new CommandTable().add(CommandTable.Topic.LOCAL, UpCommand.class), "up").parseArgs("up", "--nodes", "3", "--isolated");
+        CommandRunner.commandLine(new CommandTable().add(CommandTable.Topic.LOCAL, UpCommand.class), "up")
+                .parseArgs("up", "--nodes", "3", "--isolated");
         JvmOptions.forNode(Installation.current().home(), 1);
         Subprocess.output("true");
         writeFiles(directory.resolve("client"));

@@ -1,10 +1,9 @@
 package dev.troupe.cli.aotcache;
 
-import dev.troupe.client.CommandRunner;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Failures;
+import dev.troupe.client.CommandRunner;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.pki.NodeIdentity;

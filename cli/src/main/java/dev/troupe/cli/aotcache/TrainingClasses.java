@@ -1,14 +1,12 @@
 package dev.troupe.cli.aotcache;
 
-import dev.troupe.history.undo.UndoRoute;
-
-import dev.troupe.client.ClientMain;
-
-import dev.troupe.history.why.WhyRoute;
 import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.cli.Main;
+import dev.troupe.client.ClientMain;
 import dev.troupe.customresource.CustomSchema;
 import dev.troupe.expression.KubernetesFunctions;
+import dev.troupe.history.undo.UndoRoute;
+import dev.troupe.history.why.WhyRoute;
 import dev.troupe.host.process.Installation;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.csi.PluginRegistry;
@@ -43,7 +41,9 @@ final class TrainingClasses {
 
     /** Few nodes need these, and each class of the cache costs memory, and time at each start. */
     private static final List<String> RARE = directories(
-            Main.class, ClientMain.class, UndoRoute.class,
+            Main.class,
+            ClientMain.class,
+            UndoRoute.class,
             CustomSchema.class,
             KubernetesFunctions.class,
             PluginRegistry.class,

@@ -1,11 +1,9 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.ClusterUnderChaos;
-import dev.troupe.client.chaos.Damage;
-
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.chaos.Damage;
+import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.host.file.LockFile;
 import dev.troupe.host.process.ProcessExit;
 import java.io.IOException;

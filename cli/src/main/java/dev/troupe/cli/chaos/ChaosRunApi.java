@@ -1,9 +1,8 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.RunPhase;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.chaos.RunPhase;
 import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.client.chaos.load.Connection.Reply;
 import java.io.IOException;

@@ -1,10 +1,9 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.RunPhase;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.chaos.RunPhase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

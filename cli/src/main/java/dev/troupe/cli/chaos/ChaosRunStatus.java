@@ -1,14 +1,13 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.RunPhase;
-import dev.troupe.client.chaos.ClientReport;
-import dev.troupe.client.chaos.FaultResult;
-import dev.troupe.client.chaos.RunReport;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.Json;
+import dev.troupe.client.chaos.ClientReport;
+import dev.troupe.client.chaos.FaultResult;
+import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.client.chaos.RunReport;
 import dev.troupe.client.chaos.load.Violation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

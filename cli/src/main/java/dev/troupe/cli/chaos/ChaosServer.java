@@ -1,15 +1,14 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.ClusterUnderChaos;
-import dev.troupe.client.chaos.RunPhase;
-import dev.troupe.client.chaos.ChaosSession;
-import dev.troupe.client.chaos.ScenarioFile;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.chaos.ChaosSession;
+import dev.troupe.client.chaos.ClusterUnderChaos;
+import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.client.chaos.ScenarioFile;
+import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.host.file.LockFile;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,28 +1,22 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.access.Credentials;
-
 import dev.troupe.api.Authority;
-
-import dev.troupe.client.access.LocalNodeStatus;
-
-import java.net.URI;
-
-
-import dev.troupe.client.chaos.ScheduledFault;
-import dev.troupe.client.chaos.ClusterFacts;
-import dev.troupe.client.chaos.ChaosTarget;
-import dev.troupe.client.chaos.ClusterUnderChaos;
-import dev.troupe.client.chaos.FaultAction;
-import dev.troupe.client.chaos.ChaosScenario;
-import dev.troupe.client.chaos.Damage;
-
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalHost;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.client.chaos.ChaosScenario;
+import dev.troupe.client.chaos.ChaosTarget;
+import dev.troupe.client.chaos.ClusterFacts;
+import dev.troupe.client.chaos.ClusterUnderChaos;
+import dev.troupe.client.chaos.Damage;
+import dev.troupe.client.chaos.FaultAction;
+import dev.troupe.client.chaos.ScheduledFault;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -139,7 +133,6 @@ public final class LocalTarget extends ChaosTarget {
         }
     }
 
-
     /**
      * The local cluster in this directory.
      *
@@ -159,5 +152,4 @@ public final class LocalTarget extends ChaosTarget {
     private static List<String> names(List<NodeState> nodes) {
         return nodes.stream().map(NodeState::name).toList();
     }
-
 }

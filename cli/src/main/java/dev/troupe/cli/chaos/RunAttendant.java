@@ -1,8 +1,7 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.FaultResult;
 import dev.troupe.client.chaos.ChaosSession;
-
+import dev.troupe.client.chaos.FaultResult;
 import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.client.chaos.load.Worker;
 import java.time.Instant;

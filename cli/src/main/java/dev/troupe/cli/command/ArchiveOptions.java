@@ -1,10 +1,9 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupSettings;
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.client.command.LayoutOptions;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,16 +1,15 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.history.HistoryQuery;
-
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
-import dev.troupe.protocol.history.moment.Moment;
+import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.TrialRestoration;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,14 +1,13 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.LayoutOptions;
-
 import dev.troupe.api.Authority;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
-import dev.troupe.pki.BootstrapToken;
 import dev.troupe.cli.join.AddressChange;
 import dev.troupe.client.access.ServerAddress;
+import dev.troupe.client.command.LayoutOptions;
 import dev.troupe.host.network.HostAddress;
+import dev.troupe.pki.BootstrapToken;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,33 +1,27 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.host.terminal.TerminalStream;
-
 import dev.troupe.cli.chaos.ChaosServer;
-
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.host.terminal.TerminalStream;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-import java.io.IOException;
-
-import dev.troupe.client.command.DirectoryOption;
-
-import java.util.concurrent.Callable;
-
-import picocli.CommandLine.Command;
-
 /** {@code troupe chaos serve}. */
-    @Command(
-            name = "serve",
-            description = {
-                "Runs the scenarios that the API contains as objects of the kind ChaosRun, one at a time, until Ctrl-C.",
-                "It creates the kind."
-            })
-    public final class ChaosServeCommand implements Callable<Integer> {
-        @Mixin
-        private DirectoryOption where = new DirectoryOption();
+@Command(
+        name = "serve",
+        description = {
+            "Runs the scenarios that the API contains as objects of the kind ChaosRun, one at a time, until Ctrl-C.",
+            "It creates the kind."
+        })
+public final class ChaosServeCommand implements Callable<Integer> {
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
 
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            new ChaosServer(where.directory(), TerminalStream.messages(System.err)).serve();
-            return 0;
-        }
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        new ChaosServer(where.directory(), TerminalStream.messages(System.err)).serve();
+        return 0;
     }
+}

@@ -1,45 +1,37 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.host.terminal.TerminalStream;
-
 import dev.troupe.cli.chaos.ChaosRepair;
-
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.host.terminal.TerminalStream;
+import java.io.IOException;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import picocli.CommandLine.Mixin;
-
-import java.io.IOException;
-
-import dev.troupe.client.command.DirectoryOption;
-
-import java.util.concurrent.Callable;
-
-import picocli.CommandLine.Command;
-
 /** {@code troupe chaos stop}. */
-    @Command(name = "stop", description = "Ends a run in a local cluster, and returns when everything is repaired.")
-    public final class ChaosStopCommand implements Callable<Integer> {
-        @Mixin
-        private DirectoryOption where = new DirectoryOption();
+@Command(name = "stop", description = "Ends a run in a local cluster, and returns when everything is repaired.")
+public final class ChaosStopCommand implements Callable<Integer> {
+    @Mixin
+    private DirectoryOption where = new DirectoryOption();
 
-        @Option(
-                names = "--left-by",
-                paramLabel = "RUN",
-                hidden = true,
-                description = "Only repairs what this run has left when it was killed.")
-        private @Nullable String run;
+    @Option(
+            names = "--left-by",
+            paramLabel = "RUN",
+            hidden = true,
+            description = "Only repairs what this run has left when it was killed.")
+    private @Nullable String run;
 
-        @Override
-        public Integer call() throws IOException, InterruptedException {
-            ChaosRepair repair = new ChaosRepair(where.directory(), TerminalStream.messages(System.err));
-            if (run != null) {
-                repair.repairAfter(run);
-                return 0;
-            }
-            boolean stopped = repair.stop();
-            System.out.println(stopped ? "everything is repaired" : "nothing runs, and nothing is broken");
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        ChaosRepair repair = new ChaosRepair(where.directory(), TerminalStream.messages(System.err));
+        if (run != null) {
+            repair.repairAfter(run);
             return 0;
         }
+        boolean stopped = repair.stop();
+        System.out.println(stopped ? "everything is repaired" : "nothing runs, and nothing is broken");
+        return 0;
     }
+}

@@ -1,19 +1,18 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.command.DirectoryOption;
-
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.Config;
 import dev.troupe.api.Authority;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.hardening.AdminClient;
 import dev.troupe.cli.hardening.AnonymousClient;
 import dev.troupe.cli.hardening.Benchmark;
 import dev.troupe.cli.hardening.Benchmark.Result;
 import dev.troupe.cli.hardening.Finding.State;
 import dev.troupe.cli.hardening.NodeUnderCheck;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.client.command.LayoutOptions;
 import dev.troupe.pki.Identity;
 import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;

@@ -1,8 +1,7 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.command.DirectoryOption;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,20 +1,18 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.history.HistoryQuery;
-
-import dev.troupe.client.command.BackupCommand;
-import dev.troupe.client.command.ClusterOptions;
-
-import dev.troupe.client.access.Credentials;
 import dev.troupe.cli.fork.Fork;
 import dev.troupe.cli.fork.ForkSource;
 import dev.troupe.cli.fork.UnprivilegedFork;
-import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.command.BackupCommand;
+import dev.troupe.client.command.ClusterOptions;
+import dev.troupe.client.history.HistoryQuery;
+import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,19 +1,18 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.history.HistoryQuery;
-
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.pki.BootstrapToken;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.cli.join.BackupInitialization;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.client.access.ServerAddress;
+import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.client.token.TimeToLive;
 import dev.troupe.cluster.join.JoiningSettings;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;

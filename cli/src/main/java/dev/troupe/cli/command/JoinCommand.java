@@ -1,11 +1,11 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.IpFamily;
-import dev.troupe.pki.BootstrapToken;
 import dev.troupe.cli.join.NodeJoiner;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.client.access.ServerAddress;
 import dev.troupe.client.token.TimeToLive;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;

@@ -1,7 +1,6 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.client.history.PastProgram;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;

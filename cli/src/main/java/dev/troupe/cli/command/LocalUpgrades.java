@@ -1,54 +1,36 @@
 package dev.troupe.cli.command;
 
-import java.util.ArrayList;
-
-import java.util.List;
-
 import dev.troupe.api.Json;
-
-import dev.troupe.client.upgrade.UpgradeReader;
-
-import dev.troupe.server.settings.NodeFile;
-
-import dev.troupe.persistence.PersistenceSettings;
-
-import dev.troupe.persistence.database.StoredSchema;
-
-import dev.troupe.client.upgrade.UpgradeFacts;
-
-import dev.troupe.client.access.Credentials;
-
-import dev.troupe.client.access.ClusterDirectory;
-
 import dev.troupe.cli.local.LocalCluster;
-
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.upgrade.UpgradeFacts;
+import dev.troupe.client.upgrade.UpgradeReader;
 import dev.troupe.client.upgrade.UpgradeTarget;
-
-import java.sql.SQLException;
-
-import java.io.IOException;
-
+import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.database.StoredSchema;
 import dev.troupe.protocol.journal.SchemaState;
-
-import java.util.Optional;
-
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** The clusters whose database this machine can reach, for {@code troupe upgrade}. */
 final class LocalUpgrades {
-private LocalUpgrades() {}
+    private LocalUpgrades() {}
 
     /** The state of the database in a node's configuration; empty if it is embedded and does not run. */
     static Optional<SchemaState> schema(Path nodeConf) throws IOException, SQLException {
         return StoredSchema.read(PersistenceSettings.from(NodeFile.settings(nodeConf)));
     }
 
-
     /** Finishes the upgrade in the database of a node's configuration. */
     static void finish(Path nodeConf) throws IOException, SQLException {
         StoredSchema.finishUpgrade(PersistenceSettings.from(NodeFile.settings(nodeConf)));
     }
-
 
     /** A cluster of {@code troupe up}. Its database may listen only in the network of its nodes. */
     record Local(LocalCluster cluster, ClusterDirectory directory) implements UpgradeTarget {
@@ -83,7 +65,6 @@ private LocalUpgrades() {}
             return cluster.node(first).run(command.toArray(String[]::new));
         }
     }
-
 
     /** A cluster of machines, of which this one is a control node. */
     record Machines(Credentials credentials, Path nodeConf) implements UpgradeTarget {

@@ -1,17 +1,16 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.LayoutOptions;
-
 import com.typesafe.config.ConfigUtil;
 import dev.troupe.admission.NodeLabels;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.preflight.PreflightReport;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.command.LayoutOptions;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.node.plan.node.NodeTaint;

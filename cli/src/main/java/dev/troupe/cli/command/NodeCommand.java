@@ -1,9 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
+import dev.troupe.client.command.DirectoryOption;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,58 +1,32 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.kubectl.KubectlProgram;
-
-import dev.troupe.cli.chaos.LocalTarget;
-
-import dev.troupe.node.adapter.ContainerdSettings;
-
-import dev.troupe.node.adapter.ContainerdImages;
-
-import dev.troupe.node.adapter.UserRuntimeImages;
-
-import dev.troupe.node.adapter.UserRuntimeRecord;
-
-import dev.troupe.protocol.node.ImageStore;
-
-import dev.troupe.api.Authority;
-
-import dev.troupe.server.settings.NodeFile;
-
-import java.nio.file.Files;
-
-import dev.troupe.persistence.database.DatabaseAddress;
-
-import dev.troupe.host.terminal.TerminalStream;
-
-import dev.troupe.client.access.Credentials;
-
-import dev.troupe.client.upgrade.UpgradeTarget;
-
-import dev.troupe.client.chaos.ChaosTarget;
-
-import java.util.function.Consumer;
-
-import java.io.IOException;
-
-import java.util.Collection;
-
 import com.typesafe.config.Config;
-
-import java.nio.file.Path;
-
-import java.net.URI;
-
-import java.util.Optional;
-
-import dev.troupe.client.access.NodeDirectories;
-
-import dev.troupe.cli.local.LocalCluster;
-
-import dev.troupe.client.access.ClusterDirectory;
-
-import dev.troupe.client.command.ThisMachine;
-
+import dev.troupe.api.Authority;
+import dev.troupe.cli.chaos.LocalTarget;
 import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.chaos.ChaosTarget;
+import dev.troupe.client.command.ThisMachine;
+import dev.troupe.client.upgrade.UpgradeTarget;
+import dev.troupe.host.terminal.TerminalStream;
+import dev.troupe.kubectl.KubectlProgram;
+import dev.troupe.node.adapter.ContainerdImages;
+import dev.troupe.node.adapter.ContainerdSettings;
+import dev.troupe.node.adapter.UserRuntimeImages;
+import dev.troupe.node.adapter.UserRuntimeRecord;
+import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.protocol.node.ImageStore;
+import dev.troupe.server.settings.NodeFile;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Gives the commands of the client access to the nodes on this machine. */
 public final class NodeMachine implements ThisMachine {
@@ -65,12 +39,18 @@ public final class NodeMachine implements ThisMachine {
     @Override
     public Description describe(ClusterDirectory cluster) {
         ClusterState state = local(cluster).state().orElseThrow();
-        return new Description(URI.create(LocalCluster.server(state)), DatabaseAddress.withoutOptions(state.database()), local(cluster).nodes());
+        return new Description(
+                URI.create(LocalCluster.server(state)),
+                DatabaseAddress.withoutOptions(state.database()),
+                local(cluster).nodes());
     }
 
     @Override
     public Optional<URI> apiServer(NodeDirectories node) {
-        return Optional.of(node.nodeConf()).filter(Files::isReadable).map(NodeFile::settings).filter(settings -> settings.hasPath(OWN_ADDRESS))
+        return Optional.of(node.nodeConf())
+                .filter(Files::isReadable)
+                .map(NodeFile::settings)
+                .filter(settings -> settings.hasPath(OWN_ADDRESS))
                 .map(settings -> Authority.https(settings.getString(OWN_ADDRESS), settings.getInt("troupe.api.port")));
     }
 
@@ -80,7 +60,8 @@ public final class NodeMachine implements ThisMachine {
     }
 
     @Override
-    public Collection<String> loadImages(ClusterDirectory cluster, NodeDirectories node, Path archive) throws IOException {
+    public Collection<String> loadImages(ClusterDirectory cluster, NodeDirectories node, Path archive)
+            throws IOException {
         if (cluster.hasCluster() || !Files.exists(node.nodeConf())) {
             return local(cluster).loadImages(archive);
         }
@@ -91,7 +72,8 @@ public final class NodeMachine implements ThisMachine {
     }
 
     @Override
-    public ChaosTarget chaosTarget(ClusterDirectory cluster, Consumer<String> say) throws IOException, InterruptedException {
+    public ChaosTarget chaosTarget(ClusterDirectory cluster, Consumer<String> say)
+            throws IOException, InterruptedException {
         return LocalTarget.in(cluster, say);
     }
 

@@ -1,10 +1,9 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.CommandRunner;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.cli.local.LocalDatabase;
+import dev.troupe.client.CommandRunner;
 import dev.troupe.host.network.ProxyRules;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.persistence.journal.StartProgress;

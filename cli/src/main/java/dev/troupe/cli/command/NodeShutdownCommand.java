@@ -1,9 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.CommandRunner;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
+import dev.troupe.client.CommandRunner;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.node.ContainerShutdown;
 import dev.troupe.node.NodeAgentSettings;

@@ -1,13 +1,12 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupKey;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.store.BackupPlace;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;

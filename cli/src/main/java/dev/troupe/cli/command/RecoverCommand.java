@@ -1,14 +1,13 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.command.DirectoryOption;
-
 import com.typesafe.config.Config;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.cli.backup.NewerBackups;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalRecovery;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.client.command.LayoutOptions;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.replication.ReplicationSettings;

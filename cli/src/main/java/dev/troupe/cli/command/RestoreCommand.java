@@ -1,22 +1,20 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.history.HistoryQuery;
-
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.command.DirectoryOption;
-
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.NodeRestoration;
-import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.client.history.SecretKeysFile;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalRestoration;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.command.DirectoryOption;
+import dev.troupe.client.command.LayoutOptions;
+import dev.troupe.client.history.HistoryQuery;
+import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -222,5 +220,4 @@ public final class RestoreCommand implements Callable<Integer> {
             }
         }
     }
-
 }

@@ -1,8 +1,7 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.CommandRunner;
-
 import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.client.CommandRunner;
 import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;

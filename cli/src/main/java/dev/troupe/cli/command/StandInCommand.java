@@ -1,7 +1,6 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.client.CommandRunner;
-
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.service.adapter.TakenPorts;

@@ -1,10 +1,9 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.DirectoryOption;
-
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import java.time.Duration;

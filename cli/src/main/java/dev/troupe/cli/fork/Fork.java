@@ -1,16 +1,16 @@
 package dev.troupe.cli.fork;
 
 import dev.troupe.api.Failures;
-import dev.troupe.protocol.history.BackupReport;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.history.SecretKeysFile;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalFork;
 import dev.troupe.cli.local.LocalRestoration;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.history.PointInTime;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,19 +1,19 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.pki.BootstrapToken;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.pki.AuthorityFile;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
@@ -23,7 +23,6 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.network.ClusterNetwork;
-import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.SettingsFile;

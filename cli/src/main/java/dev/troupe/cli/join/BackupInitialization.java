@@ -1,8 +1,5 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
@@ -11,13 +8,15 @@ import dev.troupe.api.Authority;
 import dev.troupe.backup.ClusterFiles;
 import dev.troupe.backup.Download;
 import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.join.RestoredNumbers;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.server.settings.NodeFile;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.troupe.cli.join;
 
 import com.typesafe.config.Config;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.network.NodeSite;
-import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.vxlan.encryption.EncryptionSettings;
 import dev.troupe.vxlan.encryption.adapter.WireGuardPrograms;
 

@@ -1,13 +1,5 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
-import dev.troupe.client.access.Administrator;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.troupe.api.ApiException;
@@ -16,10 +8,15 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.client.access.Administrator;
 import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.join.EndpointOrder;
 import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.server.settings.EndpointSettings;
 import dev.troupe.server.settings.NodeConfig;

@@ -1,18 +1,17 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.token.TimeToLive;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.token.JoinCommandLine;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
-import dev.troupe.pki.BootstrapToken;
-import dev.troupe.pki.BootstrapTokenSecret;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+import dev.troupe.client.token.JoinCommandLine;
+import dev.troupe.client.token.TimeToLive;
 import dev.troupe.cluster.join.InitialBootstrapTokens;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.pki.BootstrapToken;
+import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;

@@ -1,11 +1,10 @@
 package dev.troupe.cli.join;
 
+import com.typesafe.config.ConfigFactory;
 import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ServerAddress;
-
-import com.typesafe.config.ConfigFactory;
-import dev.troupe.pki.BootstrapToken;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Kubeconfig;

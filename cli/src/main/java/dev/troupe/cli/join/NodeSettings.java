@@ -1,7 +1,5 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.access.NodeDirectories;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -12,6 +10,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
+import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.join.JoinRequest;

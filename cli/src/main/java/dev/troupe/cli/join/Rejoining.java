@@ -1,14 +1,14 @@
 package dev.troupe.cli.join;
 
+import com.typesafe.config.Config;
 import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ServerAddress;
-
-import com.typesafe.config.Config;
-import dev.troupe.pki.BootstrapToken;
+import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.node.remote.ControlNodeAddresses;
 import dev.troupe.persistence.replication.FormerJournal;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.pki.AuthorityFile;
+import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pem;
@@ -18,7 +18,6 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.SettingsFile;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;

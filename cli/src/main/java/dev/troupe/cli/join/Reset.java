@@ -1,7 +1,6 @@
 package dev.troupe.cli.join;
 
 import dev.troupe.client.access.NodeDirectories;
-
 import dev.troupe.host.file.CrictlConfig;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.KubeletLink;

@@ -1,10 +1,9 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.client.access.Credentials;
+import dev.troupe.client.manifest.Manifest;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;

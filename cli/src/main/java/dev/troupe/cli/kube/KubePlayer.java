@@ -1,12 +1,11 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ManifestDocument;
+import dev.troupe.client.manifest.Manifest;
 import dev.troupe.pki.client.RestResponse;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,7 +50,9 @@ final class KubePlayer {
             made.add(make(target));
         }
         ArrayNode owners = Json.array();
-        made.stream().filter(target -> Workload.isWorkload(target.manifest())).forEach(target -> owners.add(reference(target)));
+        made.stream()
+                .filter(target -> Workload.isWorkload(target.manifest()))
+                .forEach(target -> owners.add(reference(target)));
         for (ManifestTarget target : owned) {
             if (isNew(target)) {
                 ObjectNode patch = Json.object();

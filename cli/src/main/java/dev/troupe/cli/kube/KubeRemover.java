@@ -1,9 +1,8 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.manifest.Manifest;
 import dev.troupe.pki.client.RestResponse;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,8 @@
 package dev.troupe.cli.kube;
 
-
-import dev.troupe.client.manifest.Manifest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.client.access.Credentials;
+import dev.troupe.client.manifest.Manifest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -135,11 +133,15 @@ public final class KubeSession implements AutoCloseable {
 
     private List<ManifestTarget> start(KubePlayer player, List<ManifestTarget> targets, List<ManifestTarget> owned) {
         List<ManifestTarget> made = player.create(targets, owned);
-        List<ManifestTarget> workloads =
-                made.stream().filter(target -> Workload.isWorkload(target.manifest())).toList();
+        List<ManifestTarget> workloads = made.stream()
+                .filter(target -> Workload.isWorkload(target.manifest()))
+                .toList();
         List<JsonNode> pods = new PodWatch(api, player::isStopped).awaitStart(workloads);
         PlayReport report = new PlayReport(
-                made.stream().filter(target -> !Workload.hasPodsNow(target.manifest())).toList(), pods);
+                made.stream()
+                        .filter(target -> !Workload.hasPodsNow(target.manifest()))
+                        .toList(),
+                pods);
         report.lines().forEach(out);
         report.openPorts().forEach(say);
         return workloads;

@@ -1,10 +1,9 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.manifest.Manifest;
 
 /**
  * An object of a file, and its place in the cluster.

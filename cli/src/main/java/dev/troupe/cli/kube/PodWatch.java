@@ -1,6 +1,5 @@
 package dev.troupe.cli.kube;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.pki.client.RestResponse;
 import java.time.Duration;

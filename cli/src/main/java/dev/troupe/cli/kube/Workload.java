@@ -1,12 +1,10 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.client.manifest.Manifest;
 import java.util.Optional;
 
 /** The kinds of objects with pods. */
@@ -80,18 +78,15 @@ public enum Workload {
         };
     }
 
-
     /** Whether its name must be unused: objects with pods are never changed in place. */
     public static boolean isWorkload(Manifest manifest) {
         return of(manifest.object()).isPresent();
     }
 
-
     /** Whether pods stand for the object when it was created; those of a CronJob come later. */
     public static boolean hasPodsNow(Manifest manifest) {
         return of(manifest.object()).filter(kind -> kind != Workload.CRON_JOB).isPresent();
     }
-
 
     /** Holds its pods back: they are created, but no node gets them. */
     public static void hold(Manifest manifest) {
@@ -103,5 +98,4 @@ public enum Workload {
                         .addObject()
                         .put("name", "troupe.dev/start"));
     }
-
 }

@@ -1,13 +1,12 @@
 package dev.troupe.cli.local;
 
-import dev.troupe.client.access.ClusterDirectory;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;
@@ -42,7 +41,6 @@ public record ClusterState(
         List<NodeState> nodes,
         LocalNetwork network,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean replicated) {
-
 
     /** The database that is one PostgreSQL of the cluster's own, on a separate host. */
     public static final String SHARED = "shared";

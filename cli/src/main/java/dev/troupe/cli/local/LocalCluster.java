@@ -1,12 +1,10 @@
 package dev.troupe.cli.local;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
-import dev.troupe.client.access.ClusterDirectory;
-
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.persistence.database.DatabaseAddress;
@@ -33,7 +31,6 @@ import java.util.function.Consumer;
 
 /** A cluster on this machine: creates, finds, stops and removes it. */
 public final class LocalCluster {
-
 
     private static final int MOST_VOTERS = 5;
 
@@ -90,7 +87,6 @@ public final class LocalCluster {
             return new Spec(nodes, controlNodes, database, runtime, isolated, network.by(vtep));
         }
     }
-
 
     /** The cluster in this directory, if one was made. */
     public Optional<ClusterState> state() {

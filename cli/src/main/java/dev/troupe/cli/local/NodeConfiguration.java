@@ -1,15 +1,13 @@
 package dev.troupe.cli.local;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
-import dev.troupe.client.access.ClusterDirectory;
-
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Authority;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpRanges;
 import dev.troupe.cli.local.ClusterState.NodeState;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;

@@ -1,14 +1,13 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.FaultAction;
-import dev.troupe.client.chaos.ChaosScenario;
-import dev.troupe.client.chaos.ScenarioFile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.YamlDocuments;
+import dev.troupe.client.chaos.ChaosScenario;
+import dev.troupe.client.chaos.FaultAction;
+import dev.troupe.client.chaos.ScenarioFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

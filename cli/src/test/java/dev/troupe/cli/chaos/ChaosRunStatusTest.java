@@ -1,16 +1,15 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.RunPhase;
-import dev.troupe.client.chaos.ClientReport;
-import dev.troupe.client.chaos.FaultResult;
-import dev.troupe.client.chaos.RunReport;
-import dev.troupe.client.chaos.ScheduledFault;
-import dev.troupe.client.chaos.ScenarioFile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.chaos.ClientReport;
+import dev.troupe.client.chaos.FaultResult;
+import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.client.chaos.RunReport;
+import dev.troupe.client.chaos.ScenarioFile;
+import dev.troupe.client.chaos.ScheduledFault;
 import dev.troupe.client.chaos.load.Violation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,15 +1,14 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.token.TimeToLive;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.token.JoinCommandLine;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.ServerAddress;
+import dev.troupe.client.token.JoinCommandLine;
+import dev.troupe.client.token.TimeToLive;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.NodeCredentials;

@@ -1,11 +1,10 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.Manifest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.client.manifest.Manifest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,13 +1,11 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.ManifestFile;
-import dev.troupe.client.manifest.Manifest;
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.troupe.client.manifest.Manifest;
+import dev.troupe.client.manifest.ManifestFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

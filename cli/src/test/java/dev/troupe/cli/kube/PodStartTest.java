@@ -1,6 +1,5 @@
 package dev.troupe.cli.kube;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

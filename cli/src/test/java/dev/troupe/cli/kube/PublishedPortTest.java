@@ -1,12 +1,11 @@
 package dev.troupe.cli.kube;
 
-import dev.troupe.client.manifest.ManifestFile;
-import dev.troupe.client.manifest.Manifest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.api.Json;
+import dev.troupe.client.manifest.Manifest;
+import dev.troupe.client.manifest.ManifestFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,9 @@
 package dev.troupe.cli.local;
 
-import dev.troupe.client.access.ClusterDirectory;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.client.access.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

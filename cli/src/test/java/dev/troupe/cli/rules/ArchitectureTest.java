@@ -57,7 +57,11 @@ class ArchitectureTest {
             Map.entry("cluster", "authentication persistence service"),
             Map.entry("addons", "pki"),
             Map.entry("backup", "persistence"),
-            Map.entry("history", "apiserver"), Map.entry("version", ""), Map.entry("controllermanager", "apiserver certificates cluster scheduler storage vxlan workload"), Map.entry("simulation", "controllermanager"), Map.entry("client", "pki scheduler version"),
+            Map.entry("history", "apiserver"),
+            Map.entry("version", ""),
+            Map.entry("controllermanager", "apiserver certificates cluster scheduler storage vxlan workload"),
+            Map.entry("simulation", "controllermanager"),
+            Map.entry("client", "pki scheduler version"),
             Map.entry("server", "addons backup history node simulation version"),
             Map.entry("cli", "client server kubectl"));
 
@@ -123,13 +127,17 @@ class ArchitectureTest {
         }
     }
 
-@Test
-void librariesUseOnlyLibraries() throws IOException {
-try (Stream<Path> entries = Files.list(Path.of("../lib"))) {
-List<String> libraries = entries.filter(entry -> Files.exists(entry.resolve("pom.xml"))).map(entry -> String.valueOf(entry.getFileName()).replace("-", "")).toList();
-assertThat(libraries.stream().flatMap(ArchitectureTest::reachableFrom)).isNotEmpty().isSubsetOf(libraries);
-}
-}
+    @Test
+    void librariesUseOnlyLibraries() throws IOException {
+        try (Stream<Path> entries = Files.list(Path.of("../lib"))) {
+            List<String> libraries = entries.filter(entry -> Files.exists(entry.resolve("pom.xml")))
+                    .map(entry -> String.valueOf(entry.getFileName()).replace("-", ""))
+                    .toList();
+            assertThat(libraries.stream().flatMap(ArchitectureTest::reachableFrom))
+                    .isNotEmpty()
+                    .isSubsetOf(libraries);
+        }
+    }
 
     private static Stream<String> reachableFrom(String module) {
         Stream<String> used = Stream.of(USES.get(module).split(" ")).filter(name -> !name.isEmpty());

@@ -1,7 +1,5 @@
 package dev.troupe.client.access;
 
-import java.nio.file.attribute.PosixFilePermissions;
-
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import java.io.IOException;
@@ -11,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -166,7 +165,7 @@ public record ClusterDirectory(Path root) {
     public static void close(Path directory) {
         try {
             DurableFiles.createDirectories(directory);
-Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot restrict the access to " + directory, e);
         }

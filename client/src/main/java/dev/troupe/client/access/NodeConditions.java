@@ -1,15 +1,12 @@
 package dev.troupe.client.access;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import org.jspecify.annotations.Nullable;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of each node in the API: {@code ready}, or {@code not ready} with the reason.
@@ -30,7 +28,11 @@ import java.util.TreeMap;
  * @param known whether any server has answered
  */
 public record NodeConditions(
-        Map<String, String> byName, Map<String, String> ociRuntimes, Map<String, String> waiting, @Nullable Integer clusterVersion, boolean known) {
+        Map<String, String> byName,
+        Map<String, String> ociRuntimes,
+        Map<String, String> waiting,
+        @Nullable Integer clusterVersion,
+        boolean known) {
     public static final String READY = "ready";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -70,8 +72,9 @@ public record NodeConditions(
                 ociRuntimes.put(name, runtime.asText());
             }
         }
-        ClusterVersion lowest = ClusterVersion.lowest(list.path("items").valueStream().map(NodeView::of).map(ClusterVersion::of));
-return new NodeConditions(byName, ociRuntimes, waiting, lowest.number(), true);
+        ClusterVersion lowest = ClusterVersion.lowest(
+                list.path("items").valueStream().map(NodeView::of).map(ClusterVersion::of));
+        return new NodeConditions(byName, ociRuntimes, waiting, lowest.number(), true);
     }
 
     private static String readiness(JsonNode node) {

@@ -1,17 +1,15 @@
 package dev.troupe.client.access;
 
-import dev.troupe.pki.ClientCertificates;
-
-import dev.troupe.protocol.node.NodePaths;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.NodeAddress;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.node.NodeAddress;
+import dev.troupe.protocol.node.NodePaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

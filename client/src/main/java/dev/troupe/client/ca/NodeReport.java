@@ -1,16 +1,13 @@
 package dev.troupe.client.ca;
 
-import dev.troupe.api.view.NodeView;
-
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.CaRotation;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -44,7 +44,8 @@ public final class ChaosSession {
      * @param say receives progress messages, a line each
      * @throws IllegalArgumentException if the scenario does not fit the cluster, with all reasons
      */
-    public static ChaosSession prepare(ChaosTarget target, ChaosScenario scenario, boolean isForced, Consumer<String> say)
+    public static ChaosSession prepare(
+            ChaosTarget target, ChaosScenario scenario, boolean isForced, Consumer<String> say)
             throws InterruptedException {
         ClusterFacts facts = target.facts(scenario);
         List<String> problems = new ArrayList<>(target.problems(scenario));

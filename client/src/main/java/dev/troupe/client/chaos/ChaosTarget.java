@@ -1,6 +1,5 @@
 package dev.troupe.client.chaos;
 
-
 import java.io.IOException;
 import java.util.List;
 

@@ -1,14 +1,11 @@
 package dev.troupe.client.chaos;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Authority;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.NodeConditions;
 import dev.troupe.client.chaos.ScheduledFault.PodTarget;
 import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.client.chaos.load.Connection.Reply;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.NodeConditions;
-import dev.troupe.client.access.ClusterDirectory;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +23,9 @@ import java.util.Set;
  * @param servers the URLs of the API; in a local cluster, one for each control node
  * @param administrator uses the API at the address in the kubeconfig
  */
-public record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, List<URI> servers, Credentials administrator) {
+public record ClusterUnderChaos(
+        List<String> nodes, List<String> controlNodes, List<URI> servers, Credentials administrator) {
     private static final String NAMESPACES = "/api/v1/namespaces";
-
 
     /** A connection that uses another control node when one fails. */
     public Connection connect() {
@@ -39,7 +36,6 @@ public record ClusterUnderChaos(List<String> nodes, List<String> controlNodes, L
     Connection connectAsClient() {
         return new Connection(administrator, List.of(administrator.server()), 0);
     }
-
 
     /** The nodes that are not Ready; all of them if no server answers. */
     Set<String> down() {

@@ -37,7 +37,10 @@ record DamageLimits(int nodes, int pods, List<String> controlNodes, boolean isFo
             return Optional.of("no node and no database can be repaired while the disk is full");
         }
         Set<String> broken = new HashSet<>(down);
-        faults.stream().map(ScheduledFault::node).filter(node -> !node.isEmpty()).forEach(broken::add);
+        faults.stream()
+                .map(ScheduledFault::node)
+                .filter(node -> !node.isEmpty())
+                .forEach(broken::add);
         int brokenPods = faults.stream().mapToInt(ScheduledFault::podCount).sum();
         long control = controlNodes.stream().filter(broken::contains).count();
         if (control * 2 > controlNodes.size() && !isForced) {

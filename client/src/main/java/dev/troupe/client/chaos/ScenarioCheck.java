@@ -1,7 +1,6 @@
 package dev.troupe.client.chaos;
 
 import dev.troupe.client.access.ClusterDirectory;
-
 import dev.troupe.client.chaos.ScheduledFault.PodTarget;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -105,7 +104,8 @@ final class ScenarioCheck {
         int index = scenario.faults().indexOf(fault);
         List<ScheduledFault> together = scenario.faults().stream()
                 .filter(other -> other.isThereWhen(fault))
-                .filter(other -> !other.at().equals(fault.at()) || scenario.faults().indexOf(other) <= index)
+                .filter(other ->
+                        !other.at().equals(fault.at()) || scenario.faults().indexOf(other) <= index)
                 .toList();
         for (ScheduledFault other : together) {
             boolean isSame = !fault.node().isEmpty() && fault.node().equals(other.node());

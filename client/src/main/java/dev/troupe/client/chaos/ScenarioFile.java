@@ -1,8 +1,7 @@
 package dev.troupe.client.chaos;
 
-import dev.troupe.api.ConfigTree;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ConfigTree;
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoUrl;
 import dev.troupe.api.Json;
@@ -68,7 +67,8 @@ public final class ScenarioFile {
                 List.of(),
                 () -> scenario.texts("urls").stream().map(ScenarioFile::url).toList());
         List<ScheduledFault> faults = new ArrayList<>();
-        List<JsonNode> list = attempt(problems, List.of(), () -> scenario.list("faults").valueStream().toList());
+        List<JsonNode> list = attempt(
+                problems, List.of(), () -> scenario.list("faults").valueStream().toList());
         for (int i = 0; i < list.size(); i++) {
             String place = "faults[" + i + ']';
             JsonNode fault = list.get(i);

@@ -1,8 +1,7 @@
 package dev.troupe.client.chaos;
 
-import dev.troupe.client.access.ClusterDirectory;
-
 import dev.troupe.api.GoDuration;
+import dev.troupe.client.access.ClusterDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.troupe.client.command;
 
 import dev.troupe.client.ClientMain;
-
-
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.history.HistoryClient;
 import dev.troupe.client.history.SecretKeysFile;
@@ -44,10 +42,10 @@ public final class BackupCommand implements Callable<Integer> {
         if (file == null) {
             throw new ParameterException(command.commandLine(), "Missing required parameter: 'FILE'");
         }
-if (file.toString().matches("list|verify|key") && ThisMachine.find().isEmpty()) {
-// The full program has these subcommands. A backup under such a name would look like their success.
-throw ClientMain.refusal("troupe backup " + file);
-}
+        if (file.toString().matches("list|verify|key") && ThisMachine.find().isEmpty()) {
+            // The full program has these subcommands. A backup under such a name would look like their success.
+            throw ClientMain.refusal("troupe backup " + file);
+        }
         Path target = file.toAbsolutePath();
         Path keys = SecretKeysFile.of(target);
         write(cluster.credentials(), target, keys);

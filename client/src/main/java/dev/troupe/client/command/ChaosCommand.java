@@ -1,19 +1,18 @@
 package dev.troupe.client.command;
 
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.chaos.ChaosScenario;
 import dev.troupe.client.chaos.ChaosSession;
 import dev.troupe.client.chaos.ChaosTarget;
 import dev.troupe.client.chaos.MachineTarget;
-import dev.troupe.client.chaos.ScenarioFile;
 import dev.troupe.client.chaos.RunReport;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.chaos.ScenarioFile;
 import dev.troupe.host.terminal.TerminalStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,13 +57,13 @@ public final class ChaosCommand implements Callable<Integer> {
             ChaosScenario scenario = ScenarioFile.read(file);
             Consumer<String> say = TerminalStream.messages(System.err);
             Optional<ClusterDirectory> local = cluster.local(new LayoutOptions().layout());
-                        ChaosTarget target =
-                    local.isPresent() ? ThisMachine.get().chaosTarget(local.get(), say) : MachineTarget.of(cluster.credentials(), say);
-            RunReport report = ChaosSession.prepare(target, scenario, force, say).run();
+            ChaosTarget target = local.isPresent()
+                    ? ThisMachine.get().chaosTarget(local.get(), say)
+                    : MachineTarget.of(cluster.credentials(), say);
+            RunReport report =
+                    ChaosSession.prepare(target, scenario, force, say).run();
             report.lines().forEach(TerminalStream.messages(System.out));
             return report.isGood() ? 0 : 1;
         }
     }
-
-
 }

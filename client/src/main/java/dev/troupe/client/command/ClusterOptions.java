@@ -1,9 +1,9 @@
 package dev.troupe.client.command;
 
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.access.ClusterSearch;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,9 +74,9 @@ public final class ClusterOptions {
 
     /** The directory of the selected cluster, if that is a local one. It may have no kubeconfig yet. */
     Optional<ClusterDirectory> local(NodeDirectories machine) throws IOException {
-if (ThisMachine.find().isEmpty()) {
-return Optional.empty();
-}
+        if (ThisMachine.find().isEmpty()) {
+            return Optional.empty();
+        }
         ClusterSearch search = search(machine);
         List<Path> files = search.files();
         if (files.isEmpty()) {

@@ -1,11 +1,11 @@
 package dev.troupe.client.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.client.history.ChangePrinter;
 import dev.troupe.client.history.DifferenceText;
 import dev.troupe.client.history.HistoryClient;
 import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.client.history.ChangePrinter;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

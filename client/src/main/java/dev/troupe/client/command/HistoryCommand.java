@@ -1,9 +1,9 @@
 package dev.troupe.client.command;
 
+import dev.troupe.client.history.ChangePrinter;
 import dev.troupe.client.history.HistoryClient;
 import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.client.history.ChangePrinter;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

@@ -2,13 +2,11 @@ package dev.troupe.client.command;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.client.access.NodeImages;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.access.NodeImages;
 import dev.troupe.host.terminal.TerminalStream;
-import dev.troupe.protocol.node.ImageStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -59,15 +57,17 @@ public final class ImageCommand implements Callable<Integer> {
             }
             NodeDirectories layout = machine.layout();
             Optional<ClusterDirectory> local = selected.local(layout);
-            if (local.isEmpty() && (all || selected.namesKubeconfig() || ThisMachine.find().isEmpty())) {
+            if (local.isEmpty()
+                    && (all || selected.namesKubeconfig() || ThisMachine.find().isEmpty())) {
                 return toAllNodes(layout);
             }
             for (Path file : files) {
-                ThisMachine.get().loadImages(local.orElse(selected.directory()), layout, file).forEach(TerminalStream.messages(System.out));
+                ThisMachine.get()
+                        .loadImages(local.orElse(selected.directory()), layout, file)
+                        .forEach(TerminalStream.messages(System.out));
             }
             return 0;
         }
-
 
         /** Continues after a node that fails, so that the other nodes still get their images. */
         private int toAllNodes(NodeDirectories layout) throws IOException {
@@ -87,5 +87,4 @@ public final class ImageCommand implements Callable<Integer> {
             return failures == 0 ? 0 : 1;
         }
     }
-
 }

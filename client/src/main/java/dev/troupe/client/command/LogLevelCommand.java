@@ -1,12 +1,11 @@
 package dev.troupe.client.command;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
+import dev.troupe.protocol.node.NodePaths;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.troupe.client.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.client.history.ChangePrinter;
 import dev.troupe.client.history.HistoryClient;
 import dev.troupe.client.history.HistoryQuery;
-import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.client.history.StatePrinter;
-import dev.troupe.client.history.ChangePrinter;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;

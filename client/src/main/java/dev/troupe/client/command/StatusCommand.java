@@ -1,32 +1,27 @@
 package dev.troupe.client.command;
 
-import java.util.ArrayList;
-
-import dev.troupe.client.access.LocalNodeStatus;
-
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Authority;
-import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.client.access.BackupStatus;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.access.ClusterSearch;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.JournalStatus;
+import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.client.access.NodeConditions;
 import dev.troupe.client.access.Readiness;
 import dev.troupe.client.history.SpaceStatus;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.SpaceReport;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +38,6 @@ import picocli.CommandLine.Option;
 @Command(name = "status", description = "Shows the nodes, and the health of each control node's components.")
 public final class StatusCommand implements Callable<Integer> {
     private static final int NOT_RUNNING = 3;
-
 
     @Mixin
     private ClusterOptions selected = new ClusterOptions();
@@ -94,7 +88,9 @@ public final class StatusCommand implements Callable<Integer> {
     record MachinesStatus(
             List<MachineParts> nodes,
             Api api,
-            @Nullable Integer clusterVersion, Readiness parts, @Nullable JournalMembers journal,
+            @Nullable Integer clusterVersion,
+            Readiness parts,
+            @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
             @Nullable SpaceReport space) {}
 
@@ -252,9 +248,9 @@ public final class StatusCommand implements Callable<Integer> {
         Readiness readiness = Readiness.of(credentials, server);
         // Without a majority no node has the shared address.
         List<URI> servers = new ArrayList<>(List.of(server));
-if (selected.isOf(machine.layout())) {
-ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
-}
+        if (selected.isOf(machine.layout())) {
+            ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
+        }
         NodeConditions conditions = NodeConditions.of(credentials, List.of(server));
         List<MachineParts> nodes = conditions.byName().keySet().stream()
                 .map(name -> new MachineParts(
@@ -265,7 +261,8 @@ ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
                 .toList();
         MachinesStatus status = new MachinesStatus(
                 nodes,
-                new Api(credentials.server().toString(), cluster.kubeconfig().toString()), conditions.clusterVersion(),
+                new Api(credentials.server().toString(), cluster.kubeconfig().toString()),
+                conditions.clusterVersion(),
                 readiness,
                 JournalStatus.of(credentials, servers).orElse(null),
                 BackupStatus.of(credentials, servers).orElse(null),
@@ -282,9 +279,9 @@ ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
         System.out.printf(
                 "api       %s%nkubeconfig %s%n",
                 status.api().server(), status.api().kubeconfig());
-if (status.clusterVersion() != null) {
-System.out.println("cluster version " + status.clusterVersion());
-}
+        if (status.clusterVersion() != null) {
+            System.out.println("cluster version " + status.clusterVersion());
+        }
         if (status.journal() != null) {
             JournalStatus.lines(status.journal()).forEach(System.out::println);
         }

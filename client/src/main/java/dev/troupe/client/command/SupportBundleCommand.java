@@ -1,16 +1,13 @@
 package dev.troupe.client.command;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
-import dev.troupe.client.history.HistoryQuery;
-
-
-import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.client.support.SupportBundle;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,11 +71,16 @@ public final class SupportBundleCommand implements Callable<Integer> {
             ClusterDirectory directory = local.get();
             for (LocalNodeStatus node : ThisMachine.get().describe(directory).nodes()) {
                 Path folder = directory.node(node.name());
-                bundle.addNode(node.name(), () -> ThisMachine.get().settings(folder.resolve("node.conf")), Optional.of(folder.resolve("node.log")));
+                bundle.addNode(
+                        node.name(),
+                        () -> ThisMachine.get().settings(folder.resolve("node.conf")),
+                        Optional.of(folder.resolve("node.log")));
             }
             return true;
         }
-        boolean isNode = ThisMachine.find().isPresent() && Files.exists(layout.nodeConf()) && (!cluster.namesKubeconfig() || cluster.isOf(layout));
+        boolean isNode = ThisMachine.find().isPresent()
+                && Files.exists(layout.nodeConf())
+                && (!cluster.namesKubeconfig() || cluster.isOf(layout));
         if (isNode) {
             bundle.addNode("node", () -> ThisMachine.get().settings(layout.nodeConf()), Optional.empty());
         }

@@ -1,34 +1,20 @@
 package dev.troupe.client.command;
 
-import java.util.ServiceLoader;
-
-import dev.troupe.client.access.Credentials;
-
-import dev.troupe.client.upgrade.UpgradeTarget;
-
-import dev.troupe.client.chaos.ChaosTarget;
-
-import java.util.function.Consumer;
-
-import java.io.IOException;
-
-import java.util.Collection;
-
 import com.typesafe.config.Config;
-
-import java.nio.file.Path;
-
-import dev.troupe.client.access.NodeDirectories;
-
-import dev.troupe.client.access.LocalNodeStatus;
-
-import java.util.List;
-
-import java.net.URI;
-
 import dev.troupe.client.access.ClusterDirectory;
-
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.client.chaos.ChaosTarget;
+import dev.troupe.client.upgrade.UpgradeTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
 
 /**
  * What commands of the client can also do with the nodes on this machine. The full program provides it as a service. The client

@@ -2,10 +2,10 @@ package dev.troupe.client.command;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.troupe.pki.BootstrapToken;
-import dev.troupe.pki.BootstrapTokenSecret;
 import dev.troupe.client.token.TimeToLive;
 import dev.troupe.client.token.TokenAdministration;
+import dev.troupe.pki.BootstrapToken;
+import dev.troupe.pki.BootstrapTokenSecret;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

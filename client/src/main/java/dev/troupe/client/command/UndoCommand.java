@@ -1,31 +1,20 @@
 package dev.troupe.client.command;
 
-import dev.troupe.client.history.UndoText;
-
-import dev.troupe.client.history.HistoryQuery;
-
-import java.time.ZoneId;
-
-import dev.troupe.client.history.UndoCall;
-
-import dev.troupe.api.Json;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
-import dev.troupe.client.history.HistoryClient;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import dev.troupe.api.Failures;
-import dev.troupe.api.GoDuration;
-import dev.troupe.protocol.history.moment.Moment;
+import dev.troupe.api.Json;
+import dev.troupe.client.history.HistoryClient;
+import dev.troupe.client.history.HistoryQuery;
+import dev.troupe.client.history.UndoCall;
+import dev.troupe.client.history.UndoText;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.Console;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,46 +96,47 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json: the plan and its results.")
     private String format = "";
 
-/** The last answer of the server. */
-private ObjectNode report = Json.object();
+    /** The last answer of the server. */
+    private ObjectNode report = Json.object();
 
-@Override
-public Integer call() throws IOException {
-    if (!format.equals("json") && !format.isEmpty()) {
-        throw new IllegalArgumentException("-o " + format + ": an undo is printed as text or json");
-    }
-    ObjectNode options = options();
-    try (HistoryClient client = new HistoryClient(cluster.credentials())) {
-        report = new UndoCall(UndoCommand::progress, this::showAndAnnounce).send(client, options.put("yes", yes && !dryRun));
-        while (!report.path("written").asBoolean()) {
-            show(report);
-            if (dryRun) {
-                return report.path("exitCode").asInt();
+    @Override
+    public Integer call() throws IOException {
+        if (!format.equals("json") && !format.isEmpty()) {
+            throw new IllegalArgumentException("-o " + format + ": an undo is printed as text or json");
+        }
+        ObjectNode options = options();
+        try (HistoryClient client = new HistoryClient(cluster.credentials())) {
+            report = new UndoCall(UndoCommand::progress, this::showAndAnnounce)
+                    .send(client, options.put("yes", yes && !dryRun));
+            while (!report.path("written").asBoolean()) {
+                show(report);
+                if (dryRun) {
+                    return report.path("exitCode").asInt();
+                }
+                write(client, options);
             }
-            write(client, options);
-        }
-        return conclude();
-    } finally {
-        if (format.equals("json") && !report.isEmpty()) {
-            System.out.println(report.remove(List.of("plan", "pinned", "written", "results", "exitCode")));
+            return conclude();
+        } finally {
+            if (format.equals("json") && !report.isEmpty()) {
+                System.out.println(report.remove(List.of("plan", "pinned", "written", "results", "exitCode")));
+            }
         }
     }
-}
 
-private ObjectNode options() throws IOException {
-    String named = given("--namespace", namespace);
-    ObjectNode options = Json.object()
-            .put("object", object)
-            .put("namespace", object.isEmpty() ? named : cluster.namespace(named))
-            .put("user", given("--user", user))
-            .put("to", to)
-            .put("since", since)
-            .put("until", until)
-            .put("zone", ZoneId.systemDefault().getId())
-            .put("timeout", timeout);
-    excluded.forEach(options.putArray("exclude")::add);
-    return options.removeNulls();
-}
+    private ObjectNode options() throws IOException {
+        String named = given("--namespace", namespace);
+        ObjectNode options = Json.object()
+                .put("object", object)
+                .put("namespace", object.isEmpty() ? named : cluster.namespace(named))
+                .put("user", given("--user", user))
+                .put("to", to)
+                .put("since", since)
+                .put("until", until)
+                .put("zone", ZoneId.systemDefault().getId())
+                .put("timeout", timeout);
+        excluded.forEach(options.putArray("exclude")::add);
+        return options.removeNulls();
+    }
 
     /** An unset variable in a script must not widen the undo to all users or namespaces. */
     private static String given(String option, @Nullable String value) {
@@ -156,63 +146,64 @@ private ObjectNode options() throws IOException {
         return value == null ? "" : value;
     }
 
-/** Also sends a plan without steps: an earlier run may have been interrupted just before its end. */
-private void write(HistoryClient client, ObjectNode options) throws IOException {
-    if (!report.path("steps").isEmpty()) {
-        confirm();
+    /** Also sends a plan without steps: an earlier run may have been interrupted just before its end. */
+    private void write(HistoryClient client, ObjectNode options) throws IOException {
+        if (!report.path("steps").isEmpty()) {
+            confirm();
+        }
+        announce(report);
+        options.put("confirmed", Json.text(report, "plan")).setAll(Json.child(report, "pinned"));
+        report = new UndoCall(_ -> {}, _ -> {}).send(client, options);
+        if (!report.path("written").asBoolean()) {
+            progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
+        }
     }
-    announce(report);
-    options.put("confirmed", Json.text(report, "plan")).setAll(Json.child(report, "pinned"));
-    report = new UndoCall(_ -> {}, _ -> {}).send(client, options);
-    if (!report.path("written").asBoolean()) {
-        progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
-    }
-}
 
-private void showAndAnnounce(JsonNode plan) {
-    show(plan);
-    announce(plan);
-}
-
-private void show(JsonNode plan) {
-    HistoryQuery.sayWhatIsMissing(plan);
-    UndoText.plan(plan).forEach(this::print);
-}
-
-private static void announce(JsonNode plan) {
-    if (!plan.path("steps").isEmpty()) {
-        progress("If this is interrupted, finish it with: " + Json.text(plan, "repeat"));
+    private void showAndAnnounce(JsonNode plan) {
+        show(plan);
+        announce(plan);
     }
-}
 
-private int conclude() throws IOException {
-    String repeat = Json.text(report, "repeat");
-    if (!report.path("steps").isEmpty()) {
-        UndoText.results(report).forEach(this::print);
+    private void show(JsonNode plan) {
+        HistoryQuery.sayWhatIsMissing(plan);
+        UndoText.plan(plan).forEach(this::print);
     }
-    if (report.has("interrupted")) {
-        throw new IOException("the undo was interrupted: " + Json.text(report, "interrupted") + "; finish it with: " + repeat);
-    }
-    int exitCode = report.path("exitCode").asInt();
-    if (exitCode == 1) {
-        progress("troupe: the undo is not finished; when the refusals are resolved, run: " + repeat);
-    }
-    if (!Json.text(report, "reverse").isEmpty()) {
-        print("To undo this: " + Json.text(report, "reverse"));
-    }
-    return exitCode;
-}
 
-private void print(String line) {
-    (format.isEmpty() ? System.out : System.err).println(TerminalText.line(line));
-}
+    private static void announce(JsonNode plan) {
+        if (!plan.path("steps").isEmpty()) {
+            progress("If this is interrupted, finish it with: " + Json.text(plan, "repeat"));
+        }
+    }
 
-private static void progress(String line) {
-    System.err.println(TerminalText.line(line));
-}
+    private int conclude() throws IOException {
+        String repeat = Json.text(report, "repeat");
+        if (!report.path("steps").isEmpty()) {
+            UndoText.results(report).forEach(this::print);
+        }
+        if (report.has("interrupted")) {
+            throw new IOException(
+                    "the undo was interrupted: " + Json.text(report, "interrupted") + "; finish it with: " + repeat);
+        }
+        int exitCode = report.path("exitCode").asInt();
+        if (exitCode == 1) {
+            progress("troupe: the undo is not finished; when the refusals are resolved, run: " + repeat);
+        }
+        if (!Json.text(report, "reverse").isEmpty()) {
+            print("To undo this: " + Json.text(report, "reverse"));
+        }
+        return exitCode;
+    }
+
+    private void print(String line) {
+        (format.isEmpty() ? System.out : System.err).println(TerminalText.line(line));
+    }
+
+    private static void progress(String line) {
+        System.err.println(TerminalText.line(line));
+    }
 
     private static void confirm() throws IOException {
-        
+
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new IOException("nothing was changed: there is no terminal to ask; add --yes to carry out this plan");

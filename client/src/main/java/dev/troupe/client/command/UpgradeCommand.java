@@ -1,33 +1,24 @@
 package dev.troupe.client.command;
 
-import dev.troupe.api.Json;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.upgrade.ClosedIngresses;
 import dev.troupe.client.upgrade.UpgradePreview;
 import dev.troupe.client.upgrade.UpgradeTarget;
 import dev.troupe.host.terminal.TerminalStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code troupe upgrade}. */
 @Command(
         name = "upgrade",
         description = "Plans an upgrade, installs it on all nodes, takes it back, or finishes it.",
-        subcommands = {
-            UpgradeCommand.Plan.class,
-            UpgradeApplyCommand.class,
-            UpgradeApplyCommand.Rollback.class
-        })
+        subcommands = {UpgradeCommand.Plan.class, UpgradeApplyCommand.class, UpgradeApplyCommand.Rollback.class})
 public final class UpgradeCommand implements Callable<Integer> {
     private static final int USAGE = 2;
 
@@ -78,6 +69,4 @@ public final class UpgradeCommand implements Callable<Integer> {
             return 0;
         }
     }
-
-
 }

@@ -1,10 +1,10 @@
 package dev.troupe.client.command;
 
-import dev.troupe.pki.Revocation;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.user.CertificateRevocations;
 import dev.troupe.client.user.UserAdministration;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.pki.Revocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.troupe.client.command;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.pki.Revocation;
 import dev.troupe.client.user.CertificateRevocations;
 import dev.troupe.pki.KubeconfigContext;
 import dev.troupe.pki.Pem;
 import dev.troupe.pki.Pki;
+import dev.troupe.pki.Revocation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,14 +1,11 @@
 package dev.troupe.client.history;
 
-import java.time.Instant;
-
-import dev.troupe.protocol.history.PointInTime;
-
-import dev.troupe.protocol.history.moment.Moment;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
+import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -128,7 +125,6 @@ public final class HistoryQuery {
         head.path("missing").forEach(note -> System.err.println(note.asText()));
     }
 
-
     /** Parses an option's value now, since "10m" would mean another moment later. */
     public static PointInTime resolve(String option, String text) {
         Moment moment = Moment.ofOption(option, text);
@@ -137,5 +133,4 @@ public final class HistoryQuery {
         }
         return moment.at(Instant.now());
     }
-
 }

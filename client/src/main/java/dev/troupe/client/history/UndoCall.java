@@ -1,22 +1,14 @@
 package dev.troupe.client.history;
 
-import dev.troupe.api.Json;
-
-import dev.troupe.api.Failures;
-
-import java.util.LinkedHashMap;
-
-import org.jspecify.annotations.Nullable;
-
-import java.io.IOException;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import java.util.Map;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One request to {@code /troupe/undo}, which follows the server's progress. */
 public final class UndoCall {
@@ -45,7 +37,8 @@ public final class UndoCall {
             failure = Failures.text(e);
             // Servers that have this route authorize it as another path.
             if (e instanceof HistoryClient.NotFound || failure.contains("cannot post path")) {
-                failure = "this server cannot undo: it runs Troupe 0.1.0, or is no Troupe cluster. Use the troupe command of its version";
+                failure =
+                        "this server cannot undo: it runs Troupe 0.1.0, or is no Troupe cluster. Use the troupe command of its version";
             }
         }
         if (report != null) {

@@ -1,27 +1,31 @@
 package dev.troupe.client.history;
 
-import java.util.stream.Stream;
-
-import java.util.stream.Collectors;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import dev.troupe.api.Json;
-
-import java.util.ArrayList;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
-import java.util.Map;
-
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the report of an undo. */
 public final class UndoText {
     private static final String INDENT = "    ";
     private static final List<String> ACTIONS = List.of("create", "update", "replace", "delete");
-    private static final Map<String, String> SIGNS = Map.of("create", "+ ", "update", "~ ", "replace", "± ", "delete", "- ");
-    private static final Map<String, String> LABELS = Map.of("conflict", "Conflict", "lost", "Cannot come back", "left", "Left as it is", "done", "Done", "refused", "Refused");
+    private static final Map<String, String> SIGNS =
+            Map.of("create", "+ ", "update", "~ ", "replace", "± ", "delete", "- ");
+    private static final Map<String, String> LABELS = Map.of(
+            "conflict",
+            "Conflict",
+            "lost",
+            "Cannot come back",
+            "left",
+            "Left as it is",
+            "done",
+            "Done",
+            "refused",
+            "Refused");
 
     private UndoText() {}
 
@@ -31,7 +35,8 @@ public final class UndoText {
         JsonNode steps = report.path("steps");
         for (JsonNode step : steps) {
             String action = Json.text(step, "action");
-            lines.add(SIGNS.getOrDefault(action, action + ' ') + name(step) + "  (undoes " + String.join(", ", Json.texts(step.path("users"))) + ')');
+            lines.add(SIGNS.getOrDefault(action, action + ' ') + name(step) + "  (undoes "
+                    + String.join(", ", Json.texts(step.path("users"))) + ')');
             if (!step.path("fields").isEmpty()) {
                 ObjectNode change = Json.object().put("change", "changed").set("fields", step.path("fields"));
                 new DifferenceText().add(change).lines().skip(1).forEach(lines::add);
@@ -45,7 +50,10 @@ public final class UndoText {
                 .filter(action -> count(steps, "action", action) > 0)
                 .map(action -> count(steps, "action", action) + " to " + action)
                 .collect(Collectors.joining(", "));
-        lines.add(steps.isEmpty() ? "Nothing to " + (report.path("notes").isEmpty() ? "undo." : "write.") : "Plan: " + counts + '.');
+        lines.add(
+                steps.isEmpty()
+                        ? "Nothing to " + (report.path("notes").isEmpty() ? "undo." : "write.")
+                        : "Plan: " + counts + '.');
         return lines;
     }
 
@@ -53,12 +61,18 @@ public final class UndoText {
     public static List<String> results(JsonNode report) {
         JsonNode results = report.path("results");
         return Stream.concat(
-                results.valueStream().filter(result -> !Json.text(result, "message").isEmpty()).map(result -> labelled(result, "result")),
-                Stream.of("Undone: " + count(results, "result", "done") + " of " + report.path("steps").size() + '.')).toList();
+                        results.valueStream()
+                                .filter(result -> !Json.text(result, "message").isEmpty())
+                                .map(result -> labelled(result, "result")),
+                        Stream.of("Undone: " + count(results, "result", "done") + " of "
+                                + report.path("steps").size() + '.'))
+                .toList();
     }
 
     private static long count(JsonNode list, String field, String value) {
-        return list.valueStream().filter(each -> Json.text(each, field).equals(value)).count();
+        return list.valueStream()
+                .filter(each -> Json.text(each, field).equals(value))
+                .count();
     }
 
     private static String labelled(JsonNode entry, String field) {
@@ -68,6 +82,9 @@ public final class UndoText {
 
     static String name(JsonNode entry) {
         String namespace = Json.text(entry, "namespace");
-        return Json.text(entry, "resource") + '/' + (namespace.isEmpty() ? "" : namespace + '/') + Json.text(entry, "name");
+        return Json.text(entry, "resource")
+                + '/'
+                + (namespace.isEmpty() ? "" : namespace + '/')
+                + Json.text(entry, "name");
     }
 }

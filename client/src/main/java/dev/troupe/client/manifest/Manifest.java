@@ -1,7 +1,5 @@
 package dev.troupe.client.manifest;
 
-
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 
@@ -30,7 +28,6 @@ public record Manifest(String origin, ObjectNode object) {
     public String namespace() {
         return Json.text(object.path("metadata"), "namespace");
     }
-
 
     /** Its place, kind and name, for messages. */
     @Override

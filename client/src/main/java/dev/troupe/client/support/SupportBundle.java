@@ -1,10 +1,7 @@
 package dev.troupe.client.support;
 
-import com.typesafe.config.Config;
-
-import java.util.function.Supplier;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.history.HistoryClient;
@@ -26,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 

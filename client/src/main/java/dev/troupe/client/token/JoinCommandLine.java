@@ -1,7 +1,6 @@
 package dev.troupe.client.token;
 
 import dev.troupe.client.access.ServerAddress;
-
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 

@@ -1,14 +1,13 @@
 package dev.troupe.client.token;
 
-import dev.troupe.client.access.Administrator;
-import dev.troupe.client.access.ServerAddress;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.client.access.Administrator;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.ServerAddress;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.BootstrapTokenSecret;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;

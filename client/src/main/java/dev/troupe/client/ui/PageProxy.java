@@ -1,19 +1,17 @@
 package dev.troupe.client.ui;
 
-import dev.troupe.pki.client.RestRequest;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.MessageHead;
+import dev.troupe.pki.client.RestRequest;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -138,7 +136,12 @@ public final class PageProxy implements AutoCloseable {
                 }
                 byte[] body = pageFile ? new byte[0] : body(request, in);
                 browser.setSoTimeout(0);
-                cluster.pass(route.equals("POST /ui/undo") ? undo(request) : request, body, pageFile, in, browser.getOutputStream());
+                cluster.pass(
+                        route.equals("POST /ui/undo") ? undo(request) : request,
+                        body,
+                        pageFile,
+                        in,
+                        browser.getOutputStream());
             }
         }
     }
@@ -170,11 +173,12 @@ public final class PageProxy implements AutoCloseable {
         return body;
     }
 
-
-/** The path that Troupe 0.1.0 has for an undo. */
-private static MessageHead undo(MessageHead request) {
-return new MessageHead("POST /troupe/undo HTTP/1.1", request.headers()).only(name -> !name.equals("content-type")).with("content-type", RestRequest.JSON);
-}
+    /** The path that Troupe 0.1.0 has for an undo. */
+    private static MessageHead undo(MessageHead request) {
+        return new MessageHead("POST /troupe/undo HTTP/1.1", request.headers())
+                .only(name -> !name.equals("content-type"))
+                .with("content-type", RestRequest.JSON);
+    }
 
     private static byte[] file(String name) throws IOException {
         try (InputStream in = PageProxy.class.getResourceAsStream(name)) {

@@ -1,18 +1,17 @@
 package dev.troupe.client.upgrade;
 
-import dev.troupe.pki.ClientCertificates;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.Readiness;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.UpgradeOrder;
 import dev.troupe.protocol.node.UpgradeStatus;

@@ -1,7 +1,6 @@
 package dev.troupe.client.upgrade;
 
 import dev.troupe.protocol.journal.SchemaState;
-
 import java.util.List;
 import java.util.Optional;
 

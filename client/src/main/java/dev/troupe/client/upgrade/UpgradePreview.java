@@ -1,13 +1,12 @@
 package dev.troupe.client.upgrade;
 
-import dev.troupe.protocol.journal.SchemaState;
-
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import dev.troupe.client.upgrade.UpgradeFacts.DoomedPod;
 import dev.troupe.client.upgrade.UpgradeFacts.Node;
+import dev.troupe.protocol.journal.SchemaState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +89,8 @@ public final class UpgradePreview {
             lines.add(node.name() + " (" + (node.isControl() ? "control" : "worker") + "): " + version
                     + (isCurrent(node) || !node.version().equals(facts.installed()) ? "" : ", another build"));
         }
-        lines.add("database: " + facts.schema().map(UpgradePreview::text).orElse("its schema cannot be read from here"));
+        lines.add(
+                "database: " + facts.schema().map(UpgradePreview::text).orElse("its schema cannot be read from here"));
     }
 
     private static String text(SchemaState schema) {

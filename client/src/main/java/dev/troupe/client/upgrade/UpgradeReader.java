@@ -1,15 +1,8 @@
 package dev.troupe.client.upgrade;
 
-import dev.troupe.api.view.NodeView;
-
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
-import dev.troupe.protocol.journal.SchemaState;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
 import dev.troupe.api.view.PodView;
@@ -17,6 +10,9 @@ import dev.troupe.client.access.Credentials;
 import dev.troupe.client.upgrade.UpgradeFacts.DoomedPod;
 import dev.troupe.client.upgrade.UpgradeFacts.Node;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.journal.SchemaState;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.version.TroupeVersion;

@@ -1,13 +1,8 @@
 package dev.troupe.client.upgrade;
 
-import dev.troupe.api.Json;
 import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.ClusterDirectory;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** The cluster to upgrade: a local one, the one to which this machine belongs, or any other. */
@@ -20,7 +15,6 @@ public interface UpgradeTarget {
 
     /** Ends the time in which older versions can use the cluster's database. */
     void finish() throws IOException, SQLException;
-
 
     /** A cluster of which only the API can be reached. */
     record Remote(Credentials credentials) implements UpgradeTarget {

@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.pki.RevocationList;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.Administrator;
+import dev.troupe.client.access.Credentials;
 import dev.troupe.pki.Authorities;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pem;
+import dev.troupe.pki.RevocationList;
 import dev.troupe.pki.SigningRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Creates certificates for users through the API, and lists these users. */
 public final class UserAdministration {
-private static final String SIGNER = "kubernetes.io/kube-apiserver-client";
+    private static final String SIGNER = "kubernetes.io/kube-apiserver-client";
     private static final String REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

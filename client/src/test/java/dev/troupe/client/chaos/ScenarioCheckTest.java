@@ -80,7 +80,8 @@ class ScenarioCheckTest {
         String majority = "faults[1]: 2 of 3 control nodes would be broken at the same time, which is the majority;"
                 + " " + DamageLimits.FORCE;
         assertThat(problems(scenario.formatted("partition-node", "node-2"))).containsExactly(majority);
-        assertThat(problems(scenario.formatted("partition-node", "node-2"), true)).isEmpty();
+        assertThat(problems(scenario.formatted("partition-node", "node-2"), true))
+                .isEmpty();
         assertThat(problems(scenario.formatted("partition-node", "node-2").replace("at: 9s", "at: 0s")))
                 .containsExactly(majority);
         assertThat(problems(scenario.formatted("partition-node", "node-4"))).isEmpty();
@@ -114,7 +115,8 @@ class ScenarioCheckTest {
                 Set.of("shop"),
                 Map.of(),
                 List.of("faults[7]: what is app=?"));
-        ChaosScenario scenario = ScenarioFile.parse("faults: [{action: stop-database}]".getBytes(StandardCharsets.UTF_8));
+        ChaosScenario scenario =
+                ScenarioFile.parse("faults: [{action: stop-database}]".getBytes(StandardCharsets.UTF_8));
         assertThat(ScenarioCheck.problems(scenario, broken, false))
                 .containsExactly(
                         "not Ready: node-3; the scenario would begin in a cluster that does not work; "

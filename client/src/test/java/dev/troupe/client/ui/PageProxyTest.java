@@ -256,7 +256,7 @@ class PageProxyTest {
     void anUndoAtItsFormerPathGoesToTheCluster() throws IOException {
         Socket browser = ask("POST /ui/undo", bearer(), "Content-Length: 2");
         write(browser, "{}");
-assertThat(head(patient(cluster.accept())).firstLine()).isEqualTo("POST /troupe/undo HTTP/1.1");
+        assertThat(head(patient(cluster.accept())).firstLine()).isEqualTo("POST /troupe/undo HTTP/1.1");
     }
 
     @Test

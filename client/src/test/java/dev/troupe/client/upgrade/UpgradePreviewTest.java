@@ -1,13 +1,12 @@
 package dev.troupe.client.upgrade;
 
-import dev.troupe.protocol.journal.SchemaState;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.client.upgrade.UpgradeFacts.Node;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.protocol.journal.SchemaState;
 import dev.troupe.version.TroupeVersion;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,23 +1,21 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.node.NodePaths;
-
-import java.nio.file.Path;
-
 import dev.troupe.api.Authority;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.NodePaths;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -48,8 +46,8 @@ public final class MoveAnnouncement {
     private final ChangeFeed feed;
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-/** @param movedFile exists until all workers know the address */
-public record Self(String name, String address, Path movedFile) {}
+    /** @param movedFile exists until all workers know the address */
+    public record Self(String name, String address, Path movedFile) {}
 
     /** @param tls presents this node's certificate */
     public MoveAnnouncement(Self node, int apiPort, Supplier<SSLContext> tls, ChangeFeed feed) {
@@ -100,8 +98,7 @@ public record Self(String name, String address, Path movedFile) {}
         URI server = Authority.https(address.host(), address.port());
         try (RestClient client =
                 RestClient.builder(server, tls.get()).timeout(TIMEOUT).build()) {
-            RestResponse answer = client.post(
-                            NodePaths.MOVED + "?address=" + Authority.of(node.address(), apiPort))
+            RestResponse answer = client.post(NodePaths.MOVED + "?address=" + Authority.of(node.address(), apiPort))
                     .send();
             if (answer.missing()) {
                 LOG.warn(

@@ -1,11 +1,10 @@
 package dev.troupe.cluster.lease;
 
-import dev.troupe.protocol.node.ClusterFeature;
-
 import dev.troupe.api.Failures;
 import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.Topic;
+import dev.troupe.protocol.node.ClusterFeature;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
  * one connection with all requests to entities. Thread-safe.
  */
 public final class LeaseQuestions implements MemberReachability {
-
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseQuestions.class);
     private static final Topic<Renewals, Agreement> TOPIC = new Topic<>("node-leases", Renewals.class, Agreement.class);

@@ -1,9 +1,5 @@
 package dev.troupe.cluster.lease;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -11,6 +7,8 @@ import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.RestartGrace;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.pod.PodPhases;
@@ -30,7 +28,6 @@ import org.slf4j.LoggerFactory;
 
 /** Grants the {@link RestartGrace} before a restart ends leases, to nodes with pods that the watchdog would stop. */
 public final class RestartGraces {
-
 
     private static final Logger LOG = LoggerFactory.getLogger(RestartGraces.class);
 
@@ -65,7 +62,8 @@ public final class RestartGraces {
     }
 
     private CompletionStage<Void> grant(Set<String> nodes) {
-        if (!members().allMatch(member -> ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.RESTART_GRACE))) {
+        if (!members()
+                .allMatch(member -> ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.RESTART_GRACE))) {
             LOG.info("no restart grace for the exclusive pods of {}: a control node runs an older version", nodes);
             return CompletableFuture.completedFuture(null);
         }

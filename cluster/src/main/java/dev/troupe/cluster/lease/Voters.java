@@ -1,9 +1,7 @@
 package dev.troupe.cluster.lease;
 
 import dev.troupe.cluster.membership.MemberVersions;
-
 import dev.troupe.protocol.node.ClusterFeature;
-
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -12,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** What the membership of the cluster means for the votes on leases. Thread-safe. */
 public final class Voters {
-
 
     private static final String CONTROL_ROLE = "control";
 
@@ -52,7 +49,9 @@ public final class Voters {
         return allHave(ClusterFeature.LEASE_BATCHES);
     }
 
-boolean allHave(ClusterFeature feature) { return MemberVersions.lowest(cluster).has(feature); }
+    boolean allHave(ClusterFeature feature) {
+        return MemberVersions.lowest(cluster).has(feature);
+    }
 
     /** A worker must not renew the lease of a member. */
     boolean isMember(String node) {

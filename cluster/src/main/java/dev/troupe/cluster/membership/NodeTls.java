@@ -1,9 +1,9 @@
 package dev.troupe.cluster.membership;
 
 import dev.troupe.api.Authority;
-import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Authorities;
 import dev.troupe.pki.AuthorityFile;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.IdentityFile;
 import dev.troupe.pki.NodeIdentity;
 import java.io.IOException;

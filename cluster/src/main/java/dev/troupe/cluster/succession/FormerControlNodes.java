@@ -1,21 +1,20 @@
 package dev.troupe.cluster.succession;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.NodePaths;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -46,7 +45,8 @@ import org.slf4j.LoggerFactory;
  * endpoint calls each until it has answered. A node of the present era answers too, and does nothing.
  */
 public final class FormerControlNodes {
-    public static final ResourceKey KEY = new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-former-control-nodes");
+    public static final ResourceKey KEY =
+            new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-former-control-nodes");
 
     private static final Logger LOG = LoggerFactory.getLogger(FormerControlNodes.class);
     private static final String COMPONENT = "former-control-nodes";
@@ -148,8 +148,8 @@ public final class FormerControlNodes {
                 .connectTimeout(TIMEOUT)
                 .timeout(TIMEOUT)
                 .build()) {
-            RestResponse answer = client.post(NodePaths.SUCCESSOR + "?revision=" + era)
-                    .send();
+            RestResponse answer =
+                    client.post(NodePaths.SUCCESSOR + "?revision=" + era).send();
             if (answer.ok()) {
                 LOG.info("the node at {} knows that the cluster was restored", host);
             } else {

@@ -1,7 +1,5 @@
 package dev.troupe.cluster.nodelifecycle;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -10,8 +8,8 @@ import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.WorkQueue;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;

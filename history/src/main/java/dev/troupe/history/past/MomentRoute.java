@@ -1,12 +1,8 @@
 package dev.troupe.history.past;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import java.time.Duration;
-
-import dev.troupe.apiserver.request.PastPath;
-
 import dev.troupe.api.Json;
+import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.HistoryRoute;
 import dev.troupe.httpserver.Answer;
@@ -14,6 +10,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.object.UserInfo;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,10 +38,10 @@ public final class MomentRoute implements HistoryRoute {
             case PointInTime.Time(Instant time) -> time.isAfter(now) ? now : time;
         };
         ObjectNode found = Json.object();
-if (asked != null && Duration.between(asked, now).toSeconds() == 0) {
-found.put("present", true); // the client's clock may differ
-}
-return Answer.json(
+        if (asked != null && Duration.between(asked, now).toSeconds() == 0) {
+            found.put("present", true); // the client's clock may differ
+        }
+        return Answer.json(
                 200,
                 parts.withMissing(found, revision, revision, List.of())
                         .put("revision", revision)

@@ -1,12 +1,9 @@
 package dev.troupe.history.past;
 
-import dev.troupe.apiserver.request.PastPath;
-import dev.troupe.history.query.HistoryLimits;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
-import dev.troupe.history.query.HistoryParts;
 import dev.troupe.apiserver.render.Renderers;
+import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.apiserver.verb.ApiRequest;
@@ -19,6 +16,8 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
+import dev.troupe.history.query.HistoryLimits;
+import dev.troupe.history.query.HistoryParts;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
@@ -28,7 +27,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -55,9 +53,9 @@ public final class PastApi {
         this.present = present;
         this.watches = watches;
         long bytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
-        this.limits = new HistoryLimits(REQUESTS_A_USER, REQUESTS, bytes / 2, bytes, "select fewer, or list them in smaller pages");
+        this.limits = new HistoryLimits(
+                REQUESTS_A_USER, REQUESTS, bytes / 2, bytes, "select fewer, or list them in smaller pages");
     }
-
 
     /**
      * Answers an authorized request; call this on its event loop.

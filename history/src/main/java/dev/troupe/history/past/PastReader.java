@@ -1,15 +1,14 @@
 package dev.troupe.history.past;
 
-import dev.troupe.history.query.HistoryLimits;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.apiserver.verb.FrozenListVerb;
+import dev.troupe.history.query.HistoryLimits;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.VisiblePast;
-import dev.troupe.apiserver.verb.FrozenListVerb;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;

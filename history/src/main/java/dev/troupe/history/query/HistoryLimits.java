@@ -16,14 +16,14 @@ public final class HistoryLimits {
     private final int requestsOfAll;
     private final long bytesARequest;
     private final long bytesOfAll;
-private final String advice;
+    private final String advice;
     private final Map<String, Integer> byUser = new HashMap<>();
     private int requests;
     private long bytes;
 
     /** @param advice what a user can do whose request needs too much memory */
     public HistoryLimits(int requestsAUser, int requestsOfAll, long bytesARequest, long bytesOfAll, String advice) {
-this.advice = advice;
+        this.advice = advice;
         this.requestsAUser = requestsAUser;
         this.requestsOfAll = requestsOfAll;
         this.bytesARequest = bytesARequest;

@@ -1,13 +1,5 @@
 package dev.troupe.history.query;
 
-import java.time.DateTimeException;
-
-import java.time.ZoneId;
-
-import dev.troupe.protocol.history.moment.Moment;
-
-import java.time.Instant;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -19,9 +11,13 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -97,7 +93,10 @@ public record HistoryParts(
     public PointInTime moment(Query query, String name) {
         try {
             Instant now = clock.instant();
-return query.has("zone") ? Moment.parse(query.text(name), now, ZoneId.of(query.text("zone"))).at(now) : PointInTime.parse(query.text(name), now);
+            return query.has("zone")
+                    ? Moment.parse(query.text(name), now, ZoneId.of(query.text("zone")))
+                            .at(now)
+                    : PointInTime.parse(query.text(name), now);
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ApiException.badRequest(name + ": " + Failures.text(e));
         }

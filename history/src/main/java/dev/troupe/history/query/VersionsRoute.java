@@ -75,7 +75,9 @@ public final class VersionsRoute implements HistoryRoute {
 
         void write(Query query) {
             JournalRange extent = history.extent();
-long end = query.has("head") ? Math.min(history.revisionAt(parts.moment(query, "head")), extent.head()) : extent.head();
+            long end = query.has("head")
+                    ? Math.min(history.revisionAt(parts.moment(query, "head")), extent.head())
+                    : extent.head();
             long after = Math.min(after(query), end);
             long upTo = query.has("until") ? history.revisionAt(parts.moment(query, "until")) : end;
             if (query.has("after") || (after >= 0 && after < extent.compacted())) {

@@ -1,9 +1,8 @@
 package dev.troupe.history.undo;
 
-import dev.troupe.api.ApiException;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -121,13 +120,13 @@ final class FormerVolumes {
     private List<JsonNode> listKept() throws IOException {
         if (listed == null) {
             try {
-listed = api.history("kept", Map.of("namespace", namespace));
-} catch (ApiException refusal) {
-if (refusal.code() != UndoApi.FORBIDDEN) {
-throw refusal;
-}
-listed = List.of();
-}
+                listed = api.history("kept", Map.of("namespace", namespace));
+            } catch (ApiException refusal) {
+                if (refusal.code() != UndoApi.FORBIDDEN) {
+                    throw refusal;
+                }
+                listed = List.of();
+            }
         }
         return listed;
     }

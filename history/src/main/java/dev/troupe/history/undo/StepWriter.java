@@ -187,7 +187,8 @@ final class StepWriter {
         RestResponse answer = api.patch(step.apiVersion(), step.key(), patch, false);
         return answer.ok() || answer.missing()
                 ? StepResult.done("")
-                : StepResult.refused("cannot write the annotation " + DeclaredState.UNFINISHED + ": " + answer.message());
+                : StepResult.refused(
+                        "cannot write the annotation " + DeclaredState.UNFINISHED + ": " + answer.message());
     }
 
     /** A second write, because the server gives each field that a write changes to the manager of that write. */

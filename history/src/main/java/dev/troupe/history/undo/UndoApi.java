@@ -1,35 +1,26 @@
 package dev.troupe.history.undo;
 
-import java.io.InputStreamReader;
-
-import java.io.BufferedReader;
-
-import java.util.ArrayList;
-
-import dev.troupe.api.ApiException;
-
-import dev.troupe.authorization.HistoryPaths;
-
-import java.net.http.HttpResponse;
-
-import java.io.InputStream;
-
-import java.util.function.LongConsumer;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.history.undo.plan.FormerManagers;
 import dev.troupe.history.undo.plan.Step;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,39 +36,39 @@ import java.util.stream.Stream;
 /** The requests of an undo. A server that is busy for a moment is asked again. */
 final class UndoApi {
     static final int FORBIDDEN = 403;
-static final int CONFLICT = 409;
+    static final int CONFLICT = 409;
     static final int INVALID = 422;
-private static final int OK = 200;
+    private static final int OK = 200;
 
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration POLL_PAUSE = Duration.ofMillis(100);
     private static final Set<Integer> BUSY = Set.of(429, 503);
     private static final int ATTEMPTS = 10;
 
-/** Estimates of the heap that a version needs, with the copies that a plan makes of it. */
-private static final int BYTES_A_CONTAINER = 500;
+    /** Estimates of the heap that a version needs, with the copies that a plan makes of it. */
+    private static final int BYTES_A_CONTAINER = 500;
 
-private static final int BYTES_A_VALUE = 200;
-private static final int BYTES_A_CHARACTER = 4;
+    private static final int BYTES_A_VALUE = 200;
+    private static final int BYTES_A_CHARACTER = 4;
 
     private final RestClient api;
-private final Guard guard;
-private final LongConsumer memory;
+    private final Guard guard;
+    private final LongConsumer memory;
     private final Set<String> missing = new LinkedHashSet<>();
     private final Map<String, JsonNode> groups = new HashMap<>();
 
-/** Runs before each request, and ends the undo by throwing. */
-@FunctionalInterface
-interface Guard {
-void check() throws IOException;
-}
+    /** Runs before each request, and ends the undo by throwing. */
+    @FunctionalInterface
+    interface Guard {
+        void check() throws IOException;
+    }
 
-/** @param memory is told the bytes of heap that each version needs, and throws if they are too many */
-UndoApi(RestClient api, Guard guard, LongConsumer memory) {
-this.api = api;
-this.guard = guard;
-this.memory = memory;
-}
+    /** @param memory is told the bytes of heap that each version needs, and throws if they are too many */
+    UndoApi(RestClient api, Guard guard, LongConsumer memory) {
+        this.api = api;
+        this.guard = guard;
+        this.memory = memory;
+    }
 
     static String path(String apiVersion, ResourceKey key) {
         return collection(apiVersion, key) + '/' + encoded(key.name());
@@ -188,47 +180,48 @@ this.memory = memory;
     }
 
     /**
- * @param what the path below {@code /troupe/}
- * @throws ApiException if the server refuses
- */
-List<JsonNode> history(String what, Map<String, String> query) throws IOException {
+     * @param what the path below {@code /troupe/}
+     * @throws ApiException if the server refuses
+     */
+    List<JsonNode> history(String what, Map<String, String> query) throws IOException {
         String parameters = query.entrySet().stream()
                 .filter(parameter -> !parameter.getValue().isEmpty())
                 .map(parameter -> parameter.getKey() + '=' + encoded(parameter.getValue()))
                 .collect(Collectors.joining("&", "?", ""));
         for (int attempt = 1; ; attempt++) {
-guard.check();
-HttpResponse<InputStream> answer = api.get(HistoryPaths.PREFIX + what + parameters).withoutTimeout().stream();
-if (answer.statusCode() == OK) {
-return lines(answer.body());
-}
-RestResponse refusal = RestResponse.read(answer);
-if (attempt == ATTEMPTS || !BUSY.contains(refusal.status())) {
-throw ApiException.fromStatus(refusal.body());
-}
-pause(RETRY_PAUSE);
-}
+            guard.check();
+            HttpResponse<InputStream> answer =
+                    api.get(HistoryPaths.PREFIX + what + parameters).withoutTimeout().stream();
+            if (answer.statusCode() == OK) {
+                return lines(answer.body());
+            }
+            RestResponse refusal = RestResponse.read(answer);
+            if (attempt == ATTEMPTS || !BUSY.contains(refusal.status())) {
+                throw ApiException.fromStatus(refusal.body());
+            }
+            pause(RETRY_PAUSE);
+        }
     }
 
-private List<JsonNode> lines(InputStream body) throws IOException {
-List<JsonNode> lines = new ArrayList<>();
-try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
-for (String text = reader.readLine(); text != null; text = reader.readLine()) {
-JsonNode line = Json.read(text);
-memory.accept((long) BYTES_A_CHARACTER * text.length() + structureBytes(line));
-lines.add(line);
-}
-}
-return lines;
-}
+    private List<JsonNode> lines(InputStream body) throws IOException {
+        List<JsonNode> lines = new ArrayList<>();
+        try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
+            for (String text = reader.readLine(); text != null; text = reader.readLine()) {
+                JsonNode line = Json.read(text);
+                memory.accept((long) BYTES_A_CHARACTER * text.length() + structureBytes(line));
+                lines.add(line);
+            }
+        }
+        return lines;
+    }
 
-private static long structureBytes(JsonNode tree) {
-long bytes = tree.isContainerNode() ? BYTES_A_CONTAINER : BYTES_A_VALUE;
-for (JsonNode child : tree) {
-bytes += structureBytes(child);
-}
-return bytes;
-}
+    private static long structureBytes(JsonNode tree) {
+        long bytes = tree.isContainerNode() ? BYTES_A_CONTAINER : BYTES_A_VALUE;
+        for (JsonNode child : tree) {
+            bytes += structureBytes(child);
+        }
+        return bytes;
+    }
 
     /** A question to the cluster. */
     @FunctionalInterface
@@ -260,7 +253,7 @@ return bytes;
     private RestResponse send(RestRequest request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             guard.check();
-RestResponse answer = request.send();
+            RestResponse answer = request.send();
             if (attempt == ATTEMPTS || !BUSY.contains(answer.status())) {
                 return answer;
             }
@@ -281,5 +274,4 @@ RestResponse answer = request.send();
     Set<String> missing() {
         return missing;
     }
-
 }

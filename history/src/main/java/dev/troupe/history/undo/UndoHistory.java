@@ -1,17 +1,15 @@
 package dev.troupe.history.undo;
 
-import dev.troupe.api.ApiException;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.history.undo.plan.StatefulClaims;
 import dev.troupe.history.undo.plan.Timeline;
 import dev.troupe.history.undo.plan.UndoPlan;
 import dev.troupe.history.undo.plan.UndoSelection;
-import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +39,7 @@ record UndoHistory(Map<ResourceKey, Timeline> timelines, UndoSelection selection
         Map<String, String> query = new LinkedHashMap<>();
         query.put("namespace", request.namespace());
         query.put("head", request.head());
-put(query, "after", request.to());
+        put(query, "after", request.to());
         put(query, "since", request.since());
         put(query, "until", request.until());
         if (request.object().isEmpty() && request.hasPeriod()) {
@@ -62,7 +60,8 @@ put(query, "after", request.to());
         if (request.object().isEmpty()
                 && timeline.present().exists()
                 && timeline.unfinishedDeletion().isEmpty()) {
-            throw ApiException.badRequest("the namespace " + request.namespace() + " exists; say how far to go back, with --to MOMENT");
+            throw ApiException.badRequest(
+                    "the namespace " + request.namespace() + " exists; say how far to go back, with --to MOMENT");
         }
         UndoSelection selection = request.hasPeriod()
                 ? period(own, request, isNamespace ? null : timeline.key())
@@ -88,7 +87,14 @@ put(query, "after", request.to());
                         || timeline.changesExistenceIn(selection)
                         || StatefulClaims.mayHaveDeletedClaims(timeline))) {
             timelines.putAll(versions(
-                            api, Map.of("namespace", namespace, "since", Long.toString(selection.after() + 1), "head", Long.toString(head)))
+                            api,
+                            Map.of(
+                                    "namespace",
+                                    namespace,
+                                    "since",
+                                    Long.toString(selection.after() + 1),
+                                    "head",
+                                    Long.toString(head)))
                     .timelines);
         }
         timelines.put(key, timeline);

@@ -1,18 +1,12 @@
 package dev.troupe.history.undo;
 
-import java.nio.charset.StandardCharsets;
-
-import dev.troupe.api.Json;
-
-import org.jspecify.annotations.Nullable;
-
-import dev.troupe.api.ApiException;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
 import java.io.IOException;
-
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The response to an undo. A client that follows it gets a line for each event, and stops the undo by disconnecting. Other

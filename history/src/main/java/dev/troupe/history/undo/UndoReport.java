@@ -4,18 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.history.undo.plan.Action;
 import dev.troupe.history.undo.plan.DeclaredDifferences;
 import dev.troupe.history.undo.plan.Note;
 import dev.troupe.history.undo.plan.Step;
 import dev.troupe.history.undo.plan.UndoPlan;
 import dev.troupe.history.undo.plan.UndoSelection;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A plan, and how far it has come, as JSON.
@@ -26,9 +21,9 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
     /** The exit code if all steps were done, but conflicts or losses remain. */
     static final int INCOMPLETE = 3;
 
-
     int exitCode() {
-        if (results.values().stream().anyMatch(result -> !result.isDone() && result.type() != StepResult.Type.CONFLICT)) {
+        if (results.values().stream()
+                .anyMatch(result -> !result.isDone() && result.type() != StepResult.Type.CONFLICT)) {
             return 1;
         }
         boolean whole = results.values().stream().allMatch(StepResult::isDone)
@@ -36,9 +31,11 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
         return whole ? 0 : INCOMPLETE;
     }
 
-
     ObjectNode json() {
-        ObjectNode json = Json.object().put("after", selection.after()).put("upTo", selection.upTo()).put("exitCode", exitCode());
+        ObjectNode json = Json.object()
+                .put("after", selection.after())
+                .put("upTo", selection.upTo())
+                .put("exitCode", exitCode());
         ArrayNode steps = json.putArray("steps");
         for (Step step : plan.steps()) {
             ObjectNode line = add(steps, step.key()).put("action", lower(step.action()));
@@ -52,8 +49,8 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
                 line.setAll(json(step.key(), result));
             }
         }
-ArrayNode ended = json.putArray("results");
-results.forEach((key, result) -> ended.add(json(key, result)));
+        ArrayNode ended = json.putArray("results");
+        results.forEach((key, result) -> ended.add(json(key, result)));
         ArrayNode notes = json.putArray("notes");
         plan.notes()
                 .forEach(note ->
@@ -61,10 +58,13 @@ results.forEach((key, result) -> ended.add(json(key, result)));
         return json;
     }
 
-static ObjectNode json(ResourceKey key, StepResult result) {
-return add(Json.array(), key).put("result", lower(result.type() == StepResult.Type.IMMUTABLE ? StepResult.Type.REFUSED : result.type()))
-                        .put("message", result.message());
-}
+    static ObjectNode json(ResourceKey key, StepResult result) {
+        return add(Json.array(), key)
+                .put(
+                        "result",
+                        lower(result.type() == StepResult.Type.IMMUTABLE ? StepResult.Type.REFUSED : result.type()))
+                .put("message", result.message());
+    }
 
     private static ObjectNode add(ArrayNode list, ResourceKey key) {
         return list.addObject()
@@ -72,7 +72,6 @@ return add(Json.array(), key).put("result", lower(result.type() == StepResult.Ty
                 .put("namespace", key.namespace())
                 .put("name", key.name());
     }
-
 
     private static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);

@@ -1,34 +1,22 @@
 package dev.troupe.history.undo;
 
-import java.util.Optional;
-
-import dev.troupe.api.Failures;
-
-import dev.troupe.api.ApiException;
-
-import java.time.DateTimeException;
-
-import dev.troupe.api.GoDuration;
-
-import dev.troupe.api.Json;
-
-import java.util.function.Function;
-
-import java.time.ZoneId;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
-import java.util.Map;
-
-import java.time.Instant;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
-import dev.troupe.protocol.history.moment.Moment;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.GoDuration;
+import dev.troupe.api.Json;
 import dev.troupe.history.undo.plan.Exclusion;
 import dev.troupe.history.undo.plan.UndoSelection;
+import dev.troupe.protocol.history.moment.Moment;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +37,8 @@ record UndoRequest(
         @Nullable Moment since,
         @Nullable Moment until,
         List<Exclusion> exclusions,
-        String head, Duration timeout) {
+        String head,
+        Duration timeout) {
 
     /** @throws IllegalArgumentException if the options contradict each other, or select nothing */
     UndoRequest {
@@ -66,36 +55,48 @@ record UndoRequest(
         }
     }
 
-/**
- * Reads the body of a request, which has the options of {@code troupe undo} as texts.
- *
- * @throws ApiException 400
- */
-static UndoRequest of(JsonNode body, Instant now) {
-    try {
-        body.properties().forEach(UndoRequest::check);
-        ZoneId zone = ZoneId.of(body.path("zone").asText("UTC"));
-        Function<String, @Nullable Moment> moment = name -> body.has(name) ? Moment.parse(Json.text(body, name), now, zone) : null;
-        return new UndoRequest(Json.text(body, "object"), Json.text(body, "namespace"), Json.text(body, "user"), moment.apply("to"), moment.apply("since"), moment.apply("until"),
-                Json.texts(body.path("exclude")).stream().map(Exclusion::new).toList(), Json.text(body, "head"), GoDuration.parse(body.path("timeout").asText("2m")));
-    } catch (IllegalArgumentException | DateTimeException e) {
-        throw ApiException.badRequest(Failures.text(e));
+    /**
+     * Reads the body of a request, which has the options of {@code troupe undo} as texts.
+     *
+     * @throws ApiException 400
+     */
+    static UndoRequest of(JsonNode body, Instant now) {
+        try {
+            body.properties().forEach(UndoRequest::check);
+            ZoneId zone = ZoneId.of(body.path("zone").asText("UTC"));
+            Function<String, @Nullable Moment> moment =
+                    name -> body.has(name) ? Moment.parse(Json.text(body, name), now, zone) : null;
+            return new UndoRequest(
+                    Json.text(body, "object"),
+                    Json.text(body, "namespace"),
+                    Json.text(body, "user"),
+                    moment.apply("to"),
+                    moment.apply("since"),
+                    moment.apply("until"),
+                    Json.texts(body.path("exclude")).stream()
+                            .map(Exclusion::new)
+                            .toList(),
+                    Json.text(body, "head"),
+                    GoDuration.parse(body.path("timeout").asText("2m")));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw ApiException.badRequest(Failures.text(e));
+        }
     }
-}
 
-/** An option that is ignored would widen the undo. */
-private static void check(Map.Entry<String, JsonNode> option) {
-    JsonNode value = option.getValue();
-    boolean valid = switch (option.getKey()) {
-        case "object", "namespace", "user", "to", "since", "until", "zone", "head", "timeout", "confirmed" -> value.isTextual();
-        case "exclude" -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
-        case "yes" -> value.isBoolean();
-        default -> throw new IllegalArgumentException("an undo has no option " + option.getKey());
-    };
-    if (!valid) {
-        throw new IllegalArgumentException("the option " + option.getKey() + " has the wrong type");
+    /** An option that is ignored would widen the undo. */
+    private static void check(Map.Entry<String, JsonNode> option) {
+        JsonNode value = option.getValue();
+        boolean valid = switch (option.getKey()) {
+            case "object", "namespace", "user", "to", "since", "until", "zone", "head", "timeout", "confirmed" ->
+                value.isTextual();
+            case "exclude" -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
+            case "yes" -> value.isBoolean();
+            default -> throw new IllegalArgumentException("an undo has no option " + option.getKey());
+        };
+        if (!valid) {
+            throw new IllegalArgumentException("the option " + option.getKey() + " has the wrong type");
+        }
     }
-}
 
     /** The same request with revisions for its moments: an age means another moment each time. */
     UndoRequest within(UndoSelection period) {
@@ -106,20 +107,22 @@ private static void check(Map.Entry<String, JsonNode> option) {
                 to == null ? null : Moment.parse(Long.toString(period.after())),
                 since == null ? null : Moment.parse(Long.toString(period.after() + 1)),
                 until == null ? null : Moment.parse(Long.toString(period.upTo())),
-                exclusions, "", timeout);
+                exclusions,
+                "",
+                timeout);
     }
 
     boolean hasPeriod() {
         return to != null || since != null;
     }
 
-/** The options that replace those of a request, so that it selects the same changes whenever it is sent again. */
-ObjectNode pinned(UndoHistory history) {
-    UndoRequest exact = within(history.selection());
-    ObjectNode options = Json.object().put("head", Long.toString(history.head()));
-    Optional.ofNullable(exact.to).ifPresent(moment -> options.put("to", moment.value()));
-    Optional.ofNullable(exact.since).ifPresent(moment -> options.put("since", moment.value()));
-    Optional.ofNullable(exact.until).ifPresent(moment -> options.put("until", moment.value()));
-    return options;
-}
+    /** The options that replace those of a request, so that it selects the same changes whenever it is sent again. */
+    ObjectNode pinned(UndoHistory history) {
+        UndoRequest exact = within(history.selection());
+        ObjectNode options = Json.object().put("head", Long.toString(history.head()));
+        Optional.ofNullable(exact.to).ifPresent(moment -> options.put("to", moment.value()));
+        Optional.ofNullable(exact.since).ifPresent(moment -> options.put("since", moment.value()));
+        Optional.ofNullable(exact.until).ifPresent(moment -> options.put("until", moment.value()));
+        return options;
+    }
 }

@@ -1,50 +1,28 @@
 package dev.troupe.history.undo;
 
-import java.security.NoSuchAlgorithmException;
-
-import java.security.MessageDigest;
-
-import java.util.HexFormat;
-
-import java.io.IOException;
-
-import com.fasterxml.jackson.databind.node.TextNode;
-
-import dev.troupe.api.Failures;
-
-import java.io.UncheckedIOException;
-
-import dev.troupe.api.Json;
-
-import dev.troupe.history.query.LineResponse;
-
-import dev.troupe.httpserver.RequestBody;
-
-import dev.troupe.api.ApiException;
-
-import dev.troupe.pki.client.RestRequest;
-
-import org.slf4j.LoggerFactory;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
-import dev.troupe.protocol.object.UserInfo;
-
-import dev.troupe.httpserver.RequestContext;
-
-import dev.troupe.httpserver.RequestInfo;
-
-import dev.troupe.history.query.HistoryLimits;
-
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
 import dev.troupe.apiserver.Loopback;
-
+import dev.troupe.history.query.HistoryLimits;
 import dev.troupe.history.query.HistoryParts;
-
-import org.slf4j.Logger;
-
 import dev.troupe.history.query.HistoryRoute;
+import dev.troupe.history.query.LineResponse;
+import dev.troupe.httpserver.RequestBody;
+import dev.troupe.httpserver.RequestContext;
+import dev.troupe.httpserver.RequestInfo;
+import dev.troupe.pki.client.RestRequest;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code POST /troupe/undo}: plans an undo, and writes it with the permissions of the caller. The module's README describes the
@@ -68,7 +46,8 @@ public final class UndoRoute implements HistoryRoute {
         this.parts = parts;
         this.loopback = loopback;
         long bytes = Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP;
-        this.limits = new HistoryLimits(UNDOS_A_USER, UNDOS, bytes, bytes, "choose a later moment, one namespace or one object");
+        this.limits = new HistoryLimits(
+                UNDOS_A_USER, UNDOS, bytes, bytes, "choose a later moment, one namespace or one object");
     }
 
     @Override
@@ -83,7 +62,10 @@ public final class UndoRoute implements HistoryRoute {
                     if (failure != null) {
                         requestContext.fail(failure);
                     } else {
-                        parts.stream(requestContext, follows ? LineResponse.TYPE : RestRequest.JSON, out -> answer(options(body), requestContext, caller, new UndoProgress(out, follows)));
+                        parts.stream(
+                                requestContext,
+                                follows ? LineResponse.TYPE : RestRequest.JSON,
+                                out -> answer(options(body), requestContext, caller, new UndoProgress(out, follows)));
                     }
                 });
     }
@@ -104,7 +86,10 @@ public final class UndoRoute implements HistoryRoute {
                 progress.requireClient();
                 own.authenticate();
             };
-            UndoSession session = new UndoSession(new UndoApi(own.client(), guard, share::take), request, line -> progress.send("progress", TextNode.valueOf(line)));
+            UndoSession session = new UndoSession(
+                    new UndoApi(own.client(), guard, share::take),
+                    request,
+                    line -> progress.send("progress", TextNode.valueOf(line)));
             ObjectNode planned = session.json();
             String digest = digest(planned);
             if (options.path("yes").asBoolean() || digest.equals(Json.text(options, "confirmed"))) {
@@ -135,11 +120,14 @@ public final class UndoRoute implements HistoryRoute {
     }
 
     private static String digest(ObjectNode planned) {
-byte[] shown = Json.write(Json.array().add(planned.path("after")).add(planned.path("steps")).add(planned.path("notes")));
-try {
-return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
-} catch (NoSuchAlgorithmException e) {
-throw new IllegalStateException(e);
-}
+        byte[] shown = Json.write(Json.array()
+                .add(planned.path("after"))
+                .add(planned.path("steps"))
+                .add(planned.path("notes")));
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.history.undo;
 
-import java.util.function.BiConsumer;
-
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -19,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Writes a plan. A refusal does not stop the other steps. Refused steps are repeated at the end, while that helps: a later step may
@@ -66,7 +65,7 @@ final class UndoRun {
             before = open.size();
             for (Step step : open) {
                 results.put(step.key(), write(step));
-written.accept(step.key(), result(step));
+                written.accept(step.key(), result(step));
             }
             open = open.stream()
                     .filter(step -> result(step).type() == StepResult.Type.REFUSED)
@@ -78,9 +77,10 @@ written.accept(step.key(), result(step));
                 results.put(
                         step.key(),
                         second.isDone()
-                                ? StepResult.done("with another cluster IP or node port, because a former one is in use")
+                                ? StepResult.done(
+                                        "with another cluster IP or node port, because a former one is in use")
                                 : second);
-written.accept(step.key(), result(step));
+                written.accept(step.key(), result(step));
             }
         }
     }
@@ -120,7 +120,9 @@ written.accept(step.key(), result(step));
                 .findFirst();
         if (open.isPresent()) {
             return StepResult.wouldTake(
-                    result(open.get()).type() == StepResult.Type.CONFLICT ? StepResult.Type.CONFLICT : StepResult.Type.REFUSED,
+                    result(open.get()).type() == StepResult.Type.CONFLICT
+                            ? StepResult.Type.CONFLICT
+                            : StepResult.Type.REFUSED,
                     open.get().key());
         }
         Optional<ResourceKey> newcomer = StepDependencies.newcomer(step, changesAround(step.key()));

@@ -1,7 +1,6 @@
 package dev.troupe.history.undo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.Json;
@@ -39,7 +38,7 @@ final class UndoSession {
     private String reverse = "";
 
     /** @param progress receives lines for the user */
-UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws IOException {
+    UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws IOException {
         this.api = api;
         this.request = request;
         UndoHistory read = UndoHistory.read(api, request);
@@ -54,7 +53,6 @@ UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws 
         this.report =
                 new UndoReport(read.selection(), new UndoDryRun(api, volumes, request.timeout(), plan).run(), results);
     }
-
 
     private void sayMoments(UndoSelection selection, Consumer<String> progress) {
         Stream.of(request.to(), request.since())
@@ -86,21 +84,18 @@ UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws 
         return waited;
     }
 
-
     /**
- * @param written receives the result of each step
- * @throws IOException if the cluster stops answering; the results tell how far it has come
- */
-void write(Consumer<JsonNode> written) throws IOException {
-        new UndoRun(api, volumes, request.timeout(), report.plan(), history, results).run((key, result) -> written.accept(UndoReport.json(key, result)));
+     * @param written receives the result of each step
+     * @throws IOException if the cluster stops answering; the results tell how far it has come
+     */
+    void write(Consumer<JsonNode> written) throws IOException {
+        new UndoRun(api, volumes, request.timeout(), report.plan(), history, results)
+                .run((key, result) -> written.accept(UndoReport.json(key, result)));
         if (report.exitCode() != 1) {
             markFinished();
         }
         if (results.values().stream().anyMatch(StepResult::isDone)) {
-            long head = api.history("extent", Map.of())
-                    .getFirst()
-                    .path("head")
-                    .asLong();
+            long head = api.history("extent", Map.of()).getFirst().path("head").asLong();
             if (head > history.head()) {
                 reverse = command(history.reverseScope(report.plan()), api.user(), history.head(), head);
             }
@@ -144,7 +139,6 @@ void write(Consumer<JsonNode> written) throws IOException {
                         .collect(Collectors.joining());
     }
 
-
     private static String command(List<String> scope, String user, long after, long upTo) {
         List<String> words = new ArrayList<>(scope);
         if (!user.isEmpty()) {
@@ -164,9 +158,8 @@ void write(Consumer<JsonNode> written) throws IOException {
 
     ObjectNode json() {
         ObjectNode json = report.json().put("repeat", repeatCommand()).put("reverse", reverse);
-json.set("pinned", request.pinned(history));
+        json.set("pinned", request.pinned(history));
         api.missing().forEach(note -> json.withArray("missing").add(note));
         return json;
     }
-
 }

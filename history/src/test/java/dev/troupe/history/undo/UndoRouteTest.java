@@ -1,58 +1,33 @@
 package dev.troupe.history.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import java.io.OutputStream;
-
-import java.util.Collections;
-
-import java.util.stream.Stream;
-
-import dev.troupe.api.Json;
-
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpClient;
-
-import java.net.http.HttpRequest;
-
-import dev.troupe.apiserver.WrittenHistory;
-
-import java.util.Optional;
-
-import java.util.List;
-
-import dev.troupe.protocol.object.UserInfo;
-
+import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
-
-import java.time.InstantSource;
-
-import java.nio.file.Files;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.AfterEach;
-
-import org.junit.jupiter.api.BeforeEach;
-
-import org.junit.jupiter.api.io.TempDir;
-
-import java.io.IOException;
-
-import java.net.http.HttpResponse;
-
-import java.nio.file.Path;
-
 import dev.troupe.apiserver.ServerFixture;
-
+import dev.troupe.apiserver.WrittenHistory;
+import dev.troupe.protocol.object.UserInfo;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whose requests those of an undo are, and what the route refuses. {@code ITUndo} tests undos in a whole node. */
 class UndoRouteTest {
@@ -67,12 +42,22 @@ class UndoRouteTest {
 
     @BeforeEach
     void deleteAConfigMap(@TempDir Path directory) throws Exception {
-        Path policy = Files.writeString(directory.resolve("policy"), "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
+        Path policy = Files.writeString(
+                directory.resolve("policy"), "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}");
         auditLog = directory.resolve("log");
-        server = new ServerFixture(InstantSource.system(), ServerFixture.withAudit(policy, auditLog, ""), Kinds.builtIn(),
-                token -> Optional.of(new UserInfo("carol", List.of(UserInfo.MASTERS))).filter(_ -> token.equals("carol") && logins.getAndDecrement() > 0));
+        server = new ServerFixture(
+                InstantSource.system(),
+                ServerFixture.withAudit(policy, auditLog, ""),
+                Kinds.builtIn(),
+                token -> Optional.of(new UserInfo("carol", List.of(UserInfo.MASTERS)))
+                        .filter(_ -> token.equals("carol") && logins.getAndDecrement() > 0));
         WrittenHistory history = new WrittenHistory(server.history);
-        history.delete("alice", history.write("alice", "configmaps", "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes, namespace: default}, data: {a: b}}"));
+        history.delete(
+                "alice",
+                history.write(
+                        "alice",
+                        "configmaps",
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: notes, namespace: default}, data: {a: b}}"));
     }
 
     @AfterEach
@@ -84,7 +69,8 @@ class UndoRouteTest {
         HttpRequest.Builder request = server.request("/troupe/undo")
                 .header("Content-Type", "application/json")
                 .header("Authorization", "Bearer carol")
-                .POST(HttpRequest.BodyPublishers.ofString(WrittenHistory.yaml(options).toString()));
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        WrittenHistory.yaml(options).toString()));
         for (int i = 0; i < headers.length; i += 2) {
             request.setHeader(headers[i], headers[i + 1]);
         }
@@ -96,7 +82,8 @@ class UndoRouteTest {
     private void allowBob(String name, String rule) {
         String head = "{apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: " + name + "}, kind: ";
         server.cluster.create(WrittenHistory.yaml(head + "ClusterRole, rules: [" + rule + "]}"));
-        server.cluster.create(WrittenHistory.yaml(head + "ClusterRoleBinding, roleRef: {kind: ClusterRole, name: " + name + "}, subjects: [{kind: User, name: bob}]}"));
+        server.cluster.create(WrittenHistory.yaml(head + "ClusterRoleBinding, roleRef: {kind: ClusterRole, name: "
+                + name + "}, subjects: [{kind: User, name: bob}]}"));
     }
 
     @Test
@@ -113,9 +100,17 @@ class UndoRouteTest {
         assertThat(undo(UNDO, asBob).body()).contains("\"done\"");
         assertThat(server.json(NOTES).at("/data/a").asText()).isEqualTo("b");
         await().untilAsserted(() -> assertThat(Files.readAllLines(auditLog))
-                .filteredOn(line -> line.contains("/configmaps?fieldManager") && !line.contains("dryRun") && line.endsWith("}"))
+                .filteredOn(line ->
+                        line.contains("/configmaps?fieldManager") && !line.contains("dryRun") && line.endsWith("}"))
                 .map(Json::read)
-                .map(event -> Stream.of("/responseStatus/code", "/user/username", "/impersonatedUser/username", "/userAgent", "/sourceIPs/0").map(field -> event.at(field).asText()).toList())
+                .map(event -> Stream.of(
+                                "/responseStatus/code",
+                                "/user/username",
+                                "/impersonatedUser/username",
+                                "/userAgent",
+                                "/sourceIPs/0")
+                        .map(field -> event.at(field).asText())
+                        .toList())
                 .contains(List.of("201", "carol", "bob", "laptop", "192.0.2.7")));
     }
 
@@ -155,7 +150,10 @@ class UndoRouteTest {
     @Test
     void refusesVersionsThatWouldFillTheHeap() throws Exception {
         WrittenHistory history = new WrittenHistory(server.history);
-        history.write("alice", "configmaps", "{metadata: {name: notes, namespace: default}, many: [" + "{},".repeat(10_000) + "{}]}");
+        history.write(
+                "alice",
+                "configmaps",
+                "{metadata: {name: notes, namespace: default}, many: [" + "{},".repeat(10_000) + "{}]}");
         server.history.entries.addAll(Collections.nCopies(500, server.history.entries.getFirst()));
 
         HttpResponse<String> answer = undo(UNDO);
@@ -176,7 +174,11 @@ class UndoRouteTest {
 
     @Test
     void timesOfDayAreInTheZoneOfTheClient() throws Exception {
-        assertThat(server.json("/troupe/at?at=2020-07-01+18:00&zone=Europe/Berlin").path("time").asText()).isEqualTo("2020-07-01T16:00:00Z");
-        assertThat(server.json("/troupe/at?at=now&zone=UTC").path("present").asBoolean()).isTrue();
+        assertThat(server.json("/troupe/at?at=2020-07-01+18:00&zone=Europe/Berlin")
+                        .path("time")
+                        .asText())
+                .isEqualTo("2020-07-01T16:00:00Z");
+        assertThat(server.json("/troupe/at?at=now&zone=UTC").path("present").asBoolean())
+                .isTrue();
     }
 }

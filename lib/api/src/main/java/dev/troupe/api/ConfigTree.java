@@ -1,19 +1,13 @@
 package dev.troupe.api;
 
-import java.util.TreeSet;
-
-import java.time.Duration;
-
-import java.util.Collection;
-
-import java.util.function.Consumer;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +32,8 @@ public final class ConfigTree {
     /** A tree whose methods throw {@link IllegalArgumentException} at the first error. */
     public static ConfigTree strict(String path, JsonNode node) {
         return new ConfigTree(path, node, error -> {
-            throw new IllegalArgumentException((error.field().isEmpty() ? "the file" : error.field()) + ": " + error.detail() + (error.value() == null ? "" : ", not " + error.value()));
+            throw new IllegalArgumentException((error.field().isEmpty() ? "the file" : error.field()) + ": "
+                    + error.detail() + (error.value() == null ? "" : ", not " + error.value()));
         });
     }
 
@@ -87,40 +82,40 @@ public final class ConfigTree {
         return value.textValue();
     }
 
-/** A text that must not be empty. */
-public String requiredText(String field) {
-String text = text(field);
-if (text.isEmpty()) {
-required(field, "is missing");
-}
-return text;
-}
+    /** A text that must not be empty. */
+    public String requiredText(String field) {
+        String text = text(field);
+        if (text.isEmpty()) {
+            required(field, "is missing");
+        }
+        return text;
+    }
 
-/** A whole number from {@code least} on. */
-public int number(String field, int least, int otherwise) {
-JsonNode value = node.path(field);
-if (value.isIntegralNumber() && value.canConvertToInt() && value.intValue() >= least) {
-return value.intValue();
-}
-if (has(field)) {
-wrongType(at(field), value, "a whole number from " + least + " on");
-}
-return otherwise;
-}
+    /** A whole number from {@code least} on. */
+    public int number(String field, int least, int otherwise) {
+        JsonNode value = node.path(field);
+        if (value.isIntegralNumber() && value.canConvertToInt() && value.intValue() >= least) {
+            return value.intValue();
+        }
+        if (has(field)) {
+            wrongType(at(field), value, "a whole number from " + least + " on");
+        }
+        return otherwise;
+    }
 
-/** A duration as {@code 1m30s}, not negative. */
-public Duration duration(String field, Duration otherwise) {
-Duration duration = otherwise;
-try {
-duration = has(field) ? GoDuration.parse(node.path(field).asText()) : otherwise;
-} catch (IllegalArgumentException e) {
-forbidden(field, "must be a duration as 30s: " + Failures.text(e));
-}
-if (duration.isNegative()) {
-forbidden(field, "must not be negative");
-}
-return duration;
-}
+    /** A duration as {@code 1m30s}, not negative. */
+    public Duration duration(String field, Duration otherwise) {
+        Duration duration = otherwise;
+        try {
+            duration = has(field) ? GoDuration.parse(node.path(field).asText()) : otherwise;
+        } catch (IllegalArgumentException e) {
+            forbidden(field, "must be a duration as 30s: " + Failures.text(e));
+        }
+        if (duration.isNegative()) {
+            forbidden(field, "must not be negative");
+        }
+        return duration;
+    }
 
     public boolean flag(String field) {
         JsonNode value = node.path(field);
@@ -134,9 +129,9 @@ return duration;
         List<String> texts = new ArrayList<>();
         for (JsonNode element : list(field)) {
             if (!element.isTextual()) {
-wrongType(at(field) + '[' + texts.size() + ']', element, "a string");
-}
-texts.add(element.asText());
+                wrongType(at(field) + '[' + texts.size() + ']', element, "a string");
+            }
+            texts.add(element.asText());
         }
         return texts;
     }
@@ -154,7 +149,7 @@ texts.add(element.asText());
     }
 
     /** Empty if it is missing. */
-public JsonNode list(String field) {
+    public JsonNode list(String field) {
         JsonNode value = node.path(field);
         if (!isMissing(value) && !value.isArray()) {
             wrongType(at(field), value, "a list");

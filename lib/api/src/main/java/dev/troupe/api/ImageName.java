@@ -1,14 +1,11 @@
 package dev.troupe.api;
 
-import org.jspecify.annotations.Nullable;
-
-import java.util.regex.Matcher;
-
-import java.util.regex.Pattern;
-
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the names of images, {@code [HOST[:PORT]/]PATH[:TAG][@DIGEST]}, as docker and Kubernetes do:
@@ -75,40 +72,48 @@ public final class ImageName {
         return docker ? DEFAULT_DOMAIN + "/" + (rest.contains("/") ? "" : OFFICIAL) + rest : name;
     }
 
-/** The name with {@code :latest} if it has neither tag nor digest. */
-public static String withTag(String name) {
-return untagged(name).equals(name) ? name + ":latest" : name;
-}
+    /** The name with {@code :latest} if it has neither tag nor digest. */
+    public static String withTag(String name) {
+        return untagged(name).equals(name) ? name + ":latest" : name;
+    }
 
-/** The {@link #full} name without tag and digest. */
-public static String repository(String name) {
-return untagged(full(name));
-}
+    /** The {@link #full} name without tag and digest. */
+    public static String repository(String name) {
+        return untagged(full(name));
+    }
 
-private static String untagged(String name) {
-String tagged = name.contains("@") ? name.substring(0, name.indexOf('@')) : name;
-int colon = tagged.lastIndexOf(':');
-return colon > tagged.lastIndexOf('/') ? tagged.substring(0, colon) : tagged;
-}
+    private static String untagged(String name) {
+        String tagged = name.contains("@") ? name.substring(0, name.indexOf('@')) : name;
+        int colon = tagged.lastIndexOf(':');
+        return colon > tagged.lastIndexOf('/') ? tagged.substring(0, colon) : tagged;
+    }
 
-/** The pull policy of a container that names none. An invalid name has no tag, so it is not the latest. */
-public static String defaultPullPolicy(String name) {
-Matcher parts = withTag(name).contains(":latest") && !IMAGE_ID.matcher(name).matches() ? parse(withTag(name)) : null;
-return parts != null && "latest".equals(parts.group("tag")) ? "Always" : "IfNotPresent";
-}
+    /** The pull policy of a container that names none. An invalid name has no tag, so it is not the latest. */
+    public static String defaultPullPolicy(String name) {
+        Matcher parts =
+                withTag(name).contains(":latest") && !IMAGE_ID.matcher(name).matches() ? parse(withTag(name)) : null;
+        return parts != null && "latest".equals(parts.group("tag")) ? "Always" : "IfNotPresent";
+    }
 
-/** Why this is not a valid name, in a kubelet's words; null if it is valid. */
-public static @Nullable String fault(String name) {
-if (parse(name) != null) {
-return null;
-}
-String path = untagged(name);
-String why = !path.equals(path.toLowerCase(Locale.ROOT)) && parse(name.toLowerCase(Locale.ROOT)) != null ? ": repository name (" + (path.contains("/") ? "" : OFFICIAL) + path + ") must be lowercase" : "";
-return "Failed to apply default image tag \"" + name + "\": couldn't parse image name \"" + name + "\": invalid reference format" + why;
-}
+    /** Why this is not a valid name, in a kubelet's words; null if it is valid. */
+    public static @Nullable String fault(String name) {
+        if (parse(name) != null) {
+            return null;
+        }
+        String path = untagged(name);
+        String why = !path.equals(path.toLowerCase(Locale.ROOT)) && parse(name.toLowerCase(Locale.ROOT)) != null
+                ? ": repository name (" + (path.contains("/") ? "" : OFFICIAL) + path + ") must be lowercase"
+                : "";
+        return "Failed to apply default image tag \"" + name + "\": couldn't parse image name \"" + name
+                + "\": invalid reference format" + why;
+    }
 
-private static @Nullable Matcher parse(String name) {
-Matcher parts = NAME.matcher(name);
-return name.length() <= MAX_LENGTH && parts.matches() && parts.group("path").length() <= MAX_PATH_LENGTH ? parts : null;
-}
+    private static @Nullable Matcher parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        return name.length() <= MAX_LENGTH
+                        && parts.matches()
+                        && parts.group("path").length() <= MAX_PATH_LENGTH
+                ? parts
+                : null;
+    }
 }

@@ -1,12 +1,11 @@
 package dev.troupe.httpserver;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.node.NodePaths;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
 
 /** The paths that change the log level of this process, on the API and on a node's port. */
 public final class DebugFlags {
-
 
     /** Kubernetes' path: PUT takes a verbosity. */
     private static final String VERBOSITY_PATH = "/debug/flags/v";

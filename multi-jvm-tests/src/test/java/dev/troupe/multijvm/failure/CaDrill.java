@@ -33,8 +33,10 @@ final class CaDrill {
     }
 
     void run() throws IOException {
-        List<Runbook> expiry = Runbook.of("operations/ca-rotation.md", "The CA expires").steps();
-        List<Runbook> leak = Runbook.of("operations/ca-rotation.md", "The key has leaked").steps();
+        List<Runbook> expiry =
+                Runbook.of("operations/ca-rotation.md", "The CA expires").steps();
+        List<Runbook> leak =
+                Runbook.of("operations/ca-rotation.md", "The key has leaked").steps();
         kubectl.run(
                 "run",
                 POD,

@@ -197,7 +197,9 @@ class ITOutages {
         cluster.node(node).kill();
         awaitTrue("it leaves its Services", () -> !isReady(pods("db").getFirst()));
         assertThat(nodeOf(pods("db").getFirst())).isEqualTo(node);
-        Runbook.of("operations/recovery.md", "A worker is lost").with("NAME", node).follow(LocalShell.of(cluster));
+        Runbook.of("operations/recovery.md", "A worker is lost")
+                .with("NAME", node)
+                .follow(LocalShell.of(cluster));
         awaitTrue(
                 "it runs on the other",
                 () -> pods("db").stream()

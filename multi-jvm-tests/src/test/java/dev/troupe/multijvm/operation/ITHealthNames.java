@@ -29,7 +29,12 @@ class ITHealthNames {
             "endpoints-controller",
             "ingress-status-controller",
             "service-ip-repair-controller",
-            "load-balancer-controller", "service-cidrs", "resource-claims", "device-taint-eviction", "gateway-controller", "bgp-peer-controller");
+            "load-balancer-controller",
+            "service-cidrs",
+            "resource-claims",
+            "device-taint-eviction",
+            "gateway-controller",
+            "bgp-peer-controller");
 
     /** Names of the first release, which monitoring may still use. */
     private static final List<String> FORMER =

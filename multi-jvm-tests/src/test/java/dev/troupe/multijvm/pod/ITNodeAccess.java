@@ -1,7 +1,5 @@
 package dev.troupe.multijvm.pod;
 
-import dev.troupe.apiserver.HistoryApi;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +9,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerPorts;
 import dev.troupe.apiserver.ApiServerSettings;
+import dev.troupe.apiserver.HistoryApi;
 import dev.troupe.apiserver.health.HealthChecks;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.authorization.Authorizer;
@@ -115,7 +114,8 @@ class ITNodeAccess {
                     NodeLeaseService.closed(),
                     HealthChecks.NONE,
                     ReversingCipher.INSTANCE,
-                    InstantSource.system(), _ -> HistoryApi.NONE);
+                    InstantSource.system(),
+                    _ -> HistoryApi.NONE);
             ApiServer server = ApiServer.start(
                             ApiServerSettings.from(
                                     ConfigFactory.parseString("troupe.api { host = 127.0.0.1, port = 0 }")

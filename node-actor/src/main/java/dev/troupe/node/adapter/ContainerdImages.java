@@ -1,11 +1,11 @@
 package dev.troupe.node.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.ImageName;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.ImageArchiveNormalizer;
 import dev.troupe.node.image.ImageContent;
-import dev.troupe.api.ImageName;
 import dev.troupe.node.image.SmallImages;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.volume.ImageMounts;

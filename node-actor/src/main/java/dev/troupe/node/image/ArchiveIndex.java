@@ -1,10 +1,9 @@
 package dev.troupe.node.image;
 
-import dev.troupe.api.ImageName;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ImageName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,8 @@
 package dev.troupe.node.image;
 
-import dev.troupe.api.ImageName;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ImageName;
 import dev.troupe.api.Json;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

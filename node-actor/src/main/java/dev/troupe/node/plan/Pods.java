@@ -1,10 +1,8 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.api.ImageName;
-
-import dev.troupe.api.view.PodLifecycle;
-
 import dev.troupe.api.SystemPriorities;
+import dev.troupe.api.view.PodLifecycle;
 import dev.troupe.node.plan.image.ImageVolumes;
 import dev.troupe.protocol.time.DurationLimits;
 import io.fabric8.kubernetes.api.model.Container;
@@ -115,10 +113,13 @@ public final class Pods {
                 && !status.getContainerID().isEmpty();
     }
 
-
     /** Whether a container with this exit code is restarted: by its rules, else by its own policy, else by the pod's. */
     public static boolean restarts(Pod pod, Container container, int exitCode) {
-        return PodLifecycle.restarts(RestartRules.of(container), container.getRestartPolicy(), pod.getSpec().getRestartPolicy(), exitCode);
+        return PodLifecycle.restarts(
+                RestartRules.of(container),
+                container.getRestartPolicy(),
+                pod.getSpec().getRestartPolicy(),
+                exitCode);
     }
 
     public static boolean hasTerminalPhase(Pod pod) {
@@ -178,8 +179,8 @@ public final class Pods {
         return Boolean.TRUE.equals(value);
     }
 
-public static String pullPolicy(Container container) {
-String policy = container.getImagePullPolicy();
-return policy == null || policy.isEmpty() ? ImageName.defaultPullPolicy(container.getImage()) : policy;
-}
+    public static String pullPolicy(Container container) {
+        String policy = container.getImagePullPolicy();
+        return policy == null || policy.isEmpty() ? ImageName.defaultPullPolicy(container.getImage()) : policy;
+    }
 }

@@ -1,11 +1,9 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.Pods;
-
-import dev.troupe.api.ImageName;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
+import dev.troupe.api.ImageName;
+import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.image.PullCredential;
 import dev.troupe.node.plan.image.PullSecrets;
 import dev.troupe.node.pod.PodEvents.ContainerPlace;

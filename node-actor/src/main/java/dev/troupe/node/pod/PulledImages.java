@@ -2,9 +2,9 @@ package dev.troupe.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ImageName;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.api.ImageName;
 import dev.troupe.node.plan.image.ImageVerification;
 import dev.troupe.node.plan.image.PullCredential;
 import java.io.IOException;

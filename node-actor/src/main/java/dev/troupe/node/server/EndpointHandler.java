@@ -1,7 +1,5 @@
 package dev.troupe.node.server;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.httpserver.Answer;
@@ -16,6 +14,7 @@ import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeFault;
+import dev.troupe.protocol.node.NodePaths;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

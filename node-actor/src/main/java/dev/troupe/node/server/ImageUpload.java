@@ -1,7 +1,5 @@
 package dev.troupe.node.server;
 
-import dev.troupe.protocol.node.NodePaths;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -10,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.node.ImageStore;
+import dev.troupe.protocol.node.NodePaths;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.file.OpenOptions;

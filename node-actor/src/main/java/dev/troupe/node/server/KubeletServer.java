@@ -2,7 +2,6 @@ package dev.troupe.node.server;
 
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authentication.AuthorityWatch;
-import dev.troupe.pki.ClientCertificates;
 import dev.troupe.authentication.RevokedCertificates;
 import dev.troupe.authentication.Tls;
 import dev.troupe.authentication.Tokens;
@@ -16,6 +15,7 @@ import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.kubeletapi.stream.WebSockets;
 import dev.troupe.node.chaos.NodeDamage;
 import dev.troupe.node.upgrade.NodeUpgrades;
+import dev.troupe.pki.ClientCertificates;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * {@link KubeletAuth} decides who may use it.
  */
 public final class KubeletServer {
-
 
     private static final Logger LOG = LoggerFactory.getLogger(KubeletServer.class);
     /** A command that fits into a request to the API must fit here with any encoding. */

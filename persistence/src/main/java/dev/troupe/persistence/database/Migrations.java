@@ -1,20 +1,15 @@
 package dev.troupe.persistence.database;
 
-import java.util.Objects;
-
-import java.util.Map;
-
-import java.util.TreeMap;
-
-import dev.troupe.protocol.node.ClusterVersion;
-
-import java.util.NavigableMap;
-
 import dev.troupe.persistence.journal.StartProgress;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 
@@ -38,8 +33,8 @@ public final class Migrations {
     /** Versions of Troupe that know this schema can run beside this one. */
     static final int OLDEST_BESIDE = 6;
 
-/** By schema, the oldest cluster version that can be a member with it. A version with a new command of the log adds a schema. */
-private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, 3));
+    /** By schema, the oldest cluster version that can be a member with it. A version with a new command of the log adds a schema. */
+    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, 3));
 
     private Migrations() {}
 
@@ -130,8 +125,9 @@ private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMa
         }
     }
 
-/** The version that all members have for good once the upgrade to this schema is finished, because older ones cannot start. */
-public static ClusterVersion guaranteedBy(int finishedSchema) {
-return new ClusterVersion(Objects.requireNonNull(MEMBER_VERSIONS.floorEntry(finishedSchema)).getValue());
-}
+    /** The version that all members have for good once the upgrade to this schema is finished, because older ones cannot start. */
+    public static ClusterVersion guaranteedBy(int finishedSchema) {
+        return new ClusterVersion(Objects.requireNonNull(MEMBER_VERSIONS.floorEntry(finishedSchema))
+                .getValue());
+    }
 }

@@ -1,13 +1,11 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.journal.SchemaState;
-
 import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.protocol.journal.SchemaState;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.flywaydb.core.api.MigrationInfo;
 import org.jspecify.annotations.Nullable;
@@ -16,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoredSchema {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
-private StoredSchema() {}
-
+    private StoredSchema() {}
 
     /**
      * Reads the state, and changes nothing. Empty if the database is embedded and does not run.

@@ -1,8 +1,7 @@
 package dev.troupe.persistence.replication;
 
-import dev.troupe.persistence.database.Migrations;
-
 import dev.troupe.api.Failures;
+import dev.troupe.persistence.database.Migrations;
 import dev.troupe.persistence.replication.raft.LogListener;
 import dev.troupe.persistence.replication.raft.MemberLinks;
 import dev.troupe.persistence.replication.raft.MemberLog;
@@ -56,7 +55,12 @@ final class LocalMember implements LogListener {
         this.effects = new EntryEffects(host, state());
         this.channels = machine.links().open(this::isBack);
         this.questions = new MemberQuestions(identity.id(), identity.group(), channels, this::address, clock());
-        this.proposer = new Proposer(identity, this::append, () -> Migrations.guaranteedBy(state().finished()), settings().scale(), clock());
+        this.proposer = new Proposer(
+                identity,
+                this::append,
+                () -> Migrations.guaranteedBy(state().finished()),
+                settings().scale(),
+                clock());
         this.raft = host.openLog(identity.id(), state(), this);
     }
 

@@ -1,15 +1,12 @@
 package dev.troupe.persistence.replication;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import java.util.function.Supplier;
-
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.persistence.journal.PendingRow;
 import dev.troupe.persistence.replication.state.AppliedEntry;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogEntry;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +35,7 @@ final class Proposer {
 
     private final MemberFiles.MemberIdentity sender;
     private final BiFunction<byte[], Duration, CompletableFuture<?>> toLeader;
-private final Supplier<ClusterVersion> version;
+    private final Supplier<ClusterVersion> version;
     private final Duration timeout;
     private final Executor soon;
     private final Queue<Proposal> queue = new ArrayDeque<>();
@@ -49,16 +47,17 @@ private final Supplier<ClusterVersion> version;
             long number, byte[] entry, List<List<PendingRow>> originals, CompletableFuture<AppliedEntry> applied) {}
 
     /**
- * @param toLeader completes when the entry is committed, and fails after the given time
- * @param version that all members have, and cannot go back from
- */
+     * @param toLeader completes when the entry is committed, and fails after the given time
+     * @param version that all members have, and cannot go back from
+     */
     Proposer(
             MemberFiles.MemberIdentity sender,
             BiFunction<byte[], Duration, CompletableFuture<?>> toLeader,
-            Supplier<ClusterVersion> version, TimeoutScale scale,
+            Supplier<ClusterVersion> version,
+            TimeoutScale scale,
             MemberClock clock) {
         this.sender = sender;
-this.version = version;
+        this.version = version;
         this.toLeader = toLeader;
         this.timeout = scale.millis(ANSWER_MILLIS);
         this.soon = clock.after(SOON_MILLIS);
@@ -71,9 +70,12 @@ this.version = version;
 
     /** @param originals the rows of the command, with their objects */
     CompletableFuture<AppliedEntry> propose(LogCommand command, List<List<PendingRow>> originals) {
-if (!version.get().has(command.feature())) {
-return CompletableFuture.failedFuture(ApiException.unavailable("older control nodes cannot read the command " + command.getClass().getSimpleName() + "; upgrade all nodes, and run troupe upgrade finish", 0));
-}
+        if (!version.get().has(command.feature())) {
+            return CompletableFuture.failedFuture(ApiException.unavailable(
+                    "older control nodes cannot read the command "
+                            + command.getClass().getSimpleName() + "; upgrade all nodes, and run troupe upgrade finish",
+                    0));
+        }
         CompletableFuture<AppliedEntry> applied = new CompletableFuture<>();
         synchronized (this) {
             if (closed) {

@@ -1,11 +1,10 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.journal.SchemaState;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.persistence.support.TestDatabase;
+import dev.troupe.protocol.journal.SchemaState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

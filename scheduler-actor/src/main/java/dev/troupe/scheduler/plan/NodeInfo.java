@@ -1,9 +1,8 @@
 package dev.troupe.scheduler.plan;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.EnumSet;
 import java.util.HashMap;

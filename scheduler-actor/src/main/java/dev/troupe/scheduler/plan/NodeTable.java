@@ -1,9 +1,8 @@
 package dev.troupe.scheduler.plan;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.select.Taint;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.scheduler.plan.device.DeviceTable;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package dev.troupe.scheduler.plan;
 
-import dev.troupe.protocol.node.ClusterFeature;
-
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
@@ -11,6 +9,7 @@ import dev.troupe.api.view.AffinityView;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
+import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;

@@ -1,12 +1,11 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.controllermanager.NetworkSwitches;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LoopbackAddress;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.dns.DnsSettings;

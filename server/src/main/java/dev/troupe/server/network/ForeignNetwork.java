@@ -1,7 +1,5 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -10,6 +8,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;

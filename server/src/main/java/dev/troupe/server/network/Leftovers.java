@@ -1,14 +1,13 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.controllermanager.NetworkSwitches;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.dns.StandInProcess;

@@ -1,8 +1,7 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;

@@ -1,7 +1,5 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
@@ -9,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.network.ClusterNetworkSource;

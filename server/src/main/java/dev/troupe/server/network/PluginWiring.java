@@ -1,11 +1,10 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.api.Json;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.protocol.network.NetworkPart;

@@ -1,8 +1,7 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
+import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.network.PodStartBarrier;

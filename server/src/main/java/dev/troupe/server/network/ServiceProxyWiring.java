@@ -1,17 +1,16 @@
 package dev.troupe.server.network;
 
-import dev.troupe.controllermanager.NetworkSwitches;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.controllermanager.NetworkSwitches;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.network.NodeFamily;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.service.EndpointDrainTracker;
 import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.MachineAccessKeeper;

@@ -1,9 +1,8 @@
 package dev.troupe.server.settings;
 
-import dev.troupe.cluster.join.MoveAnnouncement;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.Authority;
+import dev.troupe.cluster.join.MoveAnnouncement;
 import java.nio.file.Path;
 
 /**
@@ -75,6 +74,8 @@ public record NodeConfig(
         return readyFile.resolveSibling("down");
     }
 
-/** This node, for the announcement of a changed address. */
-public MoveAnnouncement.Self moved() { return new MoveAnnouncement.Self(name(), address(), movedFile()); }
+    /** This node, for the announcement of a changed address. */
+    public MoveAnnouncement.Self moved() {
+        return new MoveAnnouncement.Self(name(), address(), movedFile());
+    }
 }

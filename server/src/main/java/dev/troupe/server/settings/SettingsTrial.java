@@ -1,13 +1,13 @@
 package dev.troupe.server.settings;
 
-import dev.troupe.controllermanager.ServiceNetworkConfig;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.lease.LeaseSettings;
+import dev.troupe.controllermanager.NetworkSwitches;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.adapter.ContainerdHandler;
@@ -17,7 +17,6 @@ import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.server.logging.NodeLogEncoder;
-import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.server.network.PluginWiring;
 import dev.troupe.server.tracing.TracingSettings;
 import dev.troupe.service.ingress.IngressSettings;

@@ -1,12 +1,11 @@
 package dev.troupe.server.settings;
 
-import dev.troupe.controllermanager.ServiceNetworkConfig;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.AddressRange;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import org.junit.jupiter.api.Test;
 
 final class ServiceNetworkConfigTest {

@@ -20,7 +20,8 @@ class SettingsPageTest {
             Files.writeString(PAGE, text);
         }
         assertThat(PAGE)
-                .as("docs/reference/settings.md is outdated. Run: ./troupe test SettingsPageTest -Dtroupe.regenerate=true")
+                .as(
+                        "docs/reference/settings.md is outdated. Run: ./troupe test SettingsPageTest -Dtroupe.regenerate=true")
                 .hasContent(text);
     }
 

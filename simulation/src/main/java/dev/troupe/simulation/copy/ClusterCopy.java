@@ -1,9 +1,5 @@
 package dev.troupe.simulation.copy;
 
-import dev.troupe.controllermanager.SingletonTable;
-
-import dev.troupe.controllermanager.SingletonSpec;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.admission.dynamic.HookTable;
@@ -13,6 +9,8 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.nodelifecycle.AssumedLoss;
+import dev.troupe.controllermanager.SingletonSpec;
+import dev.troupe.controllermanager.SingletonTable;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.engine.memory.MemoryEntities;
 import dev.troupe.engine.memory.MemoryFeed;
@@ -101,7 +99,8 @@ public final class ClusterCopy implements AutoCloseable {
 
         actors.tell(
                 new CopyControllers.Start(QuotaLedger.create(context, kinds, () -> Instant.EPOCH), quotas::connect));
-        SingletonTable.ofCopy(config, kinds, SingletonSpec.Scope.PLANS).forEach(singleton -> start(singleton.behavior().apply(context)));
+        SingletonTable.ofCopy(config, kinds, SingletonSpec.Scope.PLANS)
+                .forEach(singleton -> start(singleton.behavior().apply(context)));
         parts.controllers().apply(kinds).forEach(this::startControllers);
         for (String resource : List.of(Resources.PODS, Resources.PERSISTENT_VOLUME_CLAIMS, Resources.NODES)) {
             feed.subscribe(FeedFilter.of(resource), feed.head(), this::changed);

@@ -1,28 +1,21 @@
 package dev.troupe.simulation.copy;
 
-import dev.troupe.controllermanager.KindRegistry;
-
-import dev.troupe.protocol.metrics.MetricAdapters;
-
-import java.util.concurrent.CompletableFuture;
-
-import dev.troupe.protocol.metrics.ResourceMetrics;
-
-import dev.troupe.controllermanager.ServiceNetworkConfig;
-
-import dev.troupe.api.StopAfter;
-
-import dev.troupe.authorization.Authorizer;
-
 import com.typesafe.config.Config;
 import dev.troupe.admission.CopyHooks;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.StopAfter;
+import dev.troupe.authorization.Authorizer;
+import dev.troupe.controllermanager.KindRegistry;
+import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.MetricAdapters;
+import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.rbac.RbacIndex;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,7 +41,7 @@ public record CopyParts(
         Map<String, ResourceStrategy> of(Supplier<Controller.Context> context, RbacIndex roles);
     }
 
-/** With the same strategies and controllers as a real cluster has. */
+    /** With the same strategies and controllers as a real cluster has. */
     public static CopyParts of(
             Config config,
             ChangeFeed feed,
@@ -73,5 +66,4 @@ public record CopyParts(
                 copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter),
                 clock);
     }
-
 }

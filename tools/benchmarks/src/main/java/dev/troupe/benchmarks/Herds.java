@@ -1,7 +1,5 @@
 package dev.troupe.benchmarks;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
 import static dev.troupe.benchmarks.ScaleBenchmark.print;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +13,7 @@ import dev.troupe.benchmarks.fleet.Fleet;
 import dev.troupe.benchmarks.measure.Bystander;
 import dev.troupe.benchmarks.measure.ControlNodeUse;
 import dev.troupe.benchmarks.measure.Waiting;
-import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.access.LocalNodeStatus;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

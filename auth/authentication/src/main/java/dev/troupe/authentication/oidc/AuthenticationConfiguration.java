@@ -1,8 +1,7 @@
 package dev.troupe.authentication.oidc;
 
-import dev.troupe.api.ConfigTree;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ConfigTree;
 import dev.troupe.api.Failures;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.codec.YamlDocuments;
@@ -40,8 +39,9 @@ record AuthenticationConfiguration(List<Jwt> jwt, AnonymousAccess anonymous) {
             throw new IllegalArgumentException("not YAML: " + Failures.text(e), e);
         }
         List<FieldError> errors = new ArrayList<>();
-        AuthenticationConfiguration read =
-                read(new ConfigTree("", tree, errors::add).allow(Set.of("apiVersion", "kind", "jwt", "anonymous")), ownIssuer);
+        AuthenticationConfiguration read = read(
+                new ConfigTree("", tree, errors::add).allow(Set.of("apiVersion", "kind", "jwt", "anonymous")),
+                ownIssuer);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(
                     errors.stream().map(FieldError::message).collect(Collectors.joining("; ")));

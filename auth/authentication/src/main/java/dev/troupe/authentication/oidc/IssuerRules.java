@@ -1,7 +1,6 @@
 package dev.troupe.authentication.oidc;
 
 import dev.troupe.api.ConfigTree;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoUrl;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,5 @@
 package dev.troupe.certificates.rotation;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -39,13 +38,13 @@ public record ControlCaRotation(
     private static final int CONFLICT = 409;
     private static final int NAME_DIGITS = 8;
 
-/** The files of this node. */
-public interface OwnCertificates {
-CertificateAuthority authority(Instant now);
+    /** The files of this node. */
+    public interface OwnCertificates {
+        CertificateAuthority authority(Instant now);
 
-/** @param key of the new CA, as PEM */
-void follow(CaRotation rotation, String key) throws IOException;
-}
+        /** @param key of the new CA, as PEM */
+        void follow(CaRotation rotation, String key) throws IOException;
+    }
 
     private static ResourceKey secret(String id) {
         ResourceKey map = CaRotationKeys.CONFIG_MAP;

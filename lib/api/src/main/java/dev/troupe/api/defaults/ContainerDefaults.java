@@ -1,8 +1,7 @@
 package dev.troupe.api.defaults;
 
-import dev.troupe.api.ImageName;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ImageName;
 import dev.troupe.api.Json;
 
 /** Defaults of all types of containers: image pull policy, termination message, ports, probes and hooks. */

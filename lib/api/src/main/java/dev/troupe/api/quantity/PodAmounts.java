@@ -1,8 +1,7 @@
 package dev.troupe.api.quantity;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.PodLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,8 @@ public final class PodAmounts {
         }
         List<ContainerSum.Init<Map<String, Quantity>>> inits = new ArrayList<>();
         for (JsonNode container : spec.path("initContainers")) {
-            boolean sidecar = PodLifecycle.isSidecar(container.path("restartPolicy").asText());
+            boolean sidecar =
+                    PodLifecycle.isSidecar(container.path("restartPolicy").asText());
             inits.add(new ContainerSum.Init<>(sidecar, amounts(container, side)));
         }
         return sum(containers, inits);

@@ -21,14 +21,19 @@ public final class ContainerView {
         return PodLifecycle.isSidecar(Json.text(tree, "restartPolicy"));
     }
 
-/** Whether it runs again after this exit code. */
-public boolean restartsAfter(int exitCode, String podPolicy) {
-return PodLifecycle.restarts(restartRules(), Json.text(tree, "restartPolicy"), podPolicy, exitCode);
-}
+    /** Whether it runs again after this exit code. */
+    public boolean restartsAfter(int exitCode, String podPolicy) {
+        return PodLifecycle.restarts(restartRules(), Json.text(tree, "restartPolicy"), podPolicy, exitCode);
+    }
 
-private List<PodLifecycle.RestartRule> restartRules() {
-return ViewFields.list(tree.path("restartPolicyRules"), rule -> new PodLifecycle.RestartRule(Json.text(rule, "action"), Json.text(rule.path("exitCodes"), "operator"), ViewFields.list(rule.path("exitCodes").path("values"), JsonNode::asInt)));
-}
+    private List<PodLifecycle.RestartRule> restartRules() {
+        return ViewFields.list(
+                tree.path("restartPolicyRules"),
+                rule -> new PodLifecycle.RestartRule(
+                        Json.text(rule, "action"),
+                        Json.text(rule.path("exitCodes"), "operator"),
+                        ViewFields.list(rule.path("exitCodes").path("values"), JsonNode::asInt)));
+    }
 
     public boolean hasRestartPolicy() {
         return !Json.text(tree, "restartPolicy").isEmpty();
@@ -41,7 +46,8 @@ return ViewFields.list(tree.path("restartPolicyRules"), rule -> new PodLifecycle
     }
 
     /** Whether one of its rules restarts all containers of the pod. */
-    public boolean canRestartAll() {return PodLifecycle.canRestartAll(restartRules());
+    public boolean canRestartAll() {
+        return PodLifecycle.canRestartAll(restartRules());
     }
 
     public List<ContainerPortView> ports() {

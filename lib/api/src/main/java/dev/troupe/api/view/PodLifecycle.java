@@ -1,8 +1,7 @@
 package dev.troupe.api.view;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The rules about the life of a pod. They take plain values, because the control plane has trees and a node's agent has classes. */
 public final class PodLifecycle {
@@ -30,9 +29,11 @@ public final class PodLifecycle {
     }
 
     /** Whether a container runs again after this exit code: by its rules, else by its own policy, else by the pod's. */
-    public static boolean restarts(List<RestartRule> rules, @Nullable String ownPolicy, @Nullable String podPolicy, int exitCode) {
+    public static boolean restarts(
+            List<RestartRule> rules, @Nullable String ownPolicy, @Nullable String podPolicy, int exitCode) {
         String policy = ownPolicy == null || ownPolicy.isEmpty() ? podPolicy : ownPolicy;
-        return rules.stream().anyMatch(rule -> rule.matches(exitCode)) || (!"Never".equals(policy) && (exitCode != 0 || !"OnFailure".equals(policy)));
+        return rules.stream().anyMatch(rule -> rule.matches(exitCode))
+                || (!"Never".equals(policy) && (exitCode != 0 || !"OnFailure".equals(policy)));
     }
 
     /** Whether this exit code restarts all containers of the pod. The first rule that matches counts. */

@@ -1,7 +1,5 @@
 package dev.troupe.engine.pod;
 
-import dev.troupe.api.view.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -9,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.defaults.AppArmorAnnotations;
+import dev.troupe.api.view.PodLifecycle;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.pod.ExclusivePods;

@@ -10,7 +10,6 @@ public final class CaRotationKeys {
     public static final ResourceKey CONFIG_MAP =
             new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-ca-rotation");
 
-
     /** The annotation of a Node with the step that it has done, or with the cause of a failure. */
     public static final String REPORT_ANNOTATION = "troupe.dev/ca-rotation";
 

@@ -24,7 +24,6 @@ public record EndpointOrder(
     public static final ResourceKey CONFIG_MAP =
             new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-endpoint");
 
-
     public static final String ORDERED = "ordered";
 
     /** The node's settings have the endpoint, and it has yet to restart. */

@@ -1,10 +1,8 @@
 package dev.troupe.protocol.node;
 
-import java.util.stream.Stream;
-
 import dev.troupe.api.view.ContainerView;
-
 import dev.troupe.api.view.PodSpecView;
+import java.util.stream.Stream;
 
 /** What not every version of Troupe can do, with the first {@link ClusterVersion} that can. */
 public enum ClusterFeature {
@@ -46,9 +44,13 @@ public enum ClusterFeature {
     /** The newest feature without which a node would run this pod wrongly. Newer features come first. */
     public static ClusterFeature neededBy(PodSpecView spec) {
         if (spec.containers().stream().anyMatch(ContainerView::hasRestartPolicy)
-                || spec.initContainers().stream().anyMatch(init -> init.isSidecar() ? init.canRestartAll() : init.hasRestartPolicy())) {
+                || spec.initContainers().stream()
+                        .anyMatch(init -> init.isSidecar() ? init.canRestartAll() : init.hasRestartPolicy())) {
             return CONTAINER_RESTART_RULES;
         }
-        return Stream.concat(spec.containers().stream(), spec.initContainers().stream()).anyMatch(ContainerView::hasVariablesFromFiles) ? VARIABLES_FROM_FILES : BASE;
+        return Stream.concat(spec.containers().stream(), spec.initContainers().stream())
+                        .anyMatch(ContainerView::hasVariablesFromFiles)
+                ? VARIABLES_FROM_FILES
+                : BASE;
     }
 }

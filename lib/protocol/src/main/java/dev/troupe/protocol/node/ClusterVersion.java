@@ -1,16 +1,11 @@
 package dev.troupe.protocol.node;
 
-import java.util.Comparator;
-
-import java.util.stream.Stream;
-
 import dev.troupe.api.view.NodeView;
-
 import java.util.Collection;
-
+import java.util.Comparator;
 import java.util.List;
-
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Says what a node, or each of several nodes, can do. It is the only way in which code may ask that (ADR 101). A release raises
@@ -33,7 +28,8 @@ public record ClusterVersion(int number) {
     public static final List<String> MEMBER_ROLES = List.of("restart-grace", LEASE_BATCHES, PREFIX + CURRENT.number);
 
     /** Version 3 looks for these annotations of a Node. */
-    public static final List<String> NODE_ANNOTATIONS = List.of("troupe.dev/honours-stop-after", "troupe.dev/follows-ca-rotation");
+    public static final List<String> NODE_ANNOTATIONS =
+            List.of("troupe.dev/honours-stop-after", "troupe.dev/follows-ca-rotation");
 
     /** The version that a node has declared, by its {@link #NODE_FEATURES} or its {@link #MEMBER_ROLES}. */
     public static ClusterVersion declaredBy(Collection<String> names) {

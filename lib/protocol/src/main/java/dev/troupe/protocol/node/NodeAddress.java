@@ -1,11 +1,9 @@
 package dev.troupe.protocol.node;
 
-import java.util.List;
-
 import dev.troupe.api.ApiException;
-
 import dev.troupe.api.view.NodeStatusView;
 import dev.troupe.api.view.NodeView;
+import java.util.List;
 
 /** The address of a node's endpoint, from its Node object. */
 public record NodeAddress(String host, int port) {
@@ -17,7 +15,7 @@ public record NodeAddress(String host, int port) {
         NodeStatusView status = node.status();
         if (status.internalIPs().isEmpty()) {
             String message = "no preferred addresses found; known addresses: " + status.addresses();
-throw new ApiException(500, "", message, "", "", "", List.of(), 0);
+            throw new ApiException(500, "", message, "", "", "", List.of(), 0);
         }
         int port = status.kubeletPort();
         return new NodeAddress(status.internalIP(), port == 0 ? DEFAULT_PORT : port);

@@ -5,15 +5,13 @@ public final class NodePaths {
     /** The path for image archives. */
     public static final String IMAGES = "/troupe/images";
 
-
     /** Where a control node posts its new {@code ?address=HOST:PORT}. */
     public static final String MOVED = "/troupe/control-node";
-
 
     /** Where a restored cluster posts its {@code ?revision=NUMBER} to the control nodes that it has replaced. */
     public static final String SUCCESSOR = "/troupe/successor";
     /** GET shows the log levels, PUT takes {@code LEVEL} or {@code LOGGER=LEVEL}. */
     public static final String LOG_LEVEL = "/debug/flags/log-level";
 
-private NodePaths() {}
+    private NodePaths() {}
 }

@@ -1,9 +1,5 @@
 package dev.troupe.protocol.pod;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
-import dev.troupe.protocol.node.ClusterFeature;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
@@ -11,6 +7,8 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +28,6 @@ public final class ExclusivePods {
 
     /** The setting with the time for the pods that Troupe marks. */
     public static final String DEFAULT_SETTING = "troupe.default-stop-after";
-
 
     private ExclusivePods() {}
 

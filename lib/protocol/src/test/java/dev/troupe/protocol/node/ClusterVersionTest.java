@@ -1,29 +1,34 @@
 package dev.troupe.protocol.node;
 
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterVersionTest {
     /** The first three are what the releases before 0.2.0 declare. */
     @ParameterizedTest
-    @CsvSource({"control name-a, 2", "control restart-grace lease-batches, 3", "RestartAllContainersOnContainerExits, 3", "lease-batches TroupeClusterVersion12, 12", "TroupeClusterVersion99999999999, 2"})
+    @CsvSource({
+        "control name-a, 2",
+        "control restart-grace lease-batches, 3",
+        "RestartAllContainersOnContainerExits, 3",
+        "lease-batches TroupeClusterVersion12, 12",
+        "TroupeClusterVersion99999999999, 2"
+    })
     void readsWhatANodeDeclares(String names, int number) {
-        assertThat(ClusterVersion.declaredBy(List.of(names.split(" "))).number()).isEqualTo(number);
+        assertThat(ClusterVersion.declaredBy(List.of(names.split(" "))).number())
+                .isEqualTo(number);
     }
 
     @Test
     void thisVersionHasAllFeaturesAndSaysSoToOlderNodes() {
         assertThat(ClusterFeature.values()).allMatch(ClusterVersion.CURRENT::has);
-        assertThat(List.of(ClusterVersion.NODE_FEATURES, ClusterVersion.MEMBER_ROLES)).map(ClusterVersion::declaredBy).containsOnly(ClusterVersion.CURRENT);
+        assertThat(List.of(ClusterVersion.NODE_FEATURES, ClusterVersion.MEMBER_ROLES))
+                .map(ClusterVersion::declaredBy)
+                .containsOnly(ClusterVersion.CURRENT);
         assertThat(ClusterVersion.NODE_FEATURES).isSorted().contains("RestartAllContainersOnContainerExits");
         assertThat(ClusterVersion.MEMBER_ROLES).contains("restart-grace", "lease-batches");
     }

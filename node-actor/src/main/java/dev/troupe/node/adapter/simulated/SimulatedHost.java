@@ -1,8 +1,8 @@
 package dev.troupe.node.adapter.simulated;
 
+import dev.troupe.api.ImageName;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.node.disk.DiskSpace;
-import dev.troupe.api.ImageName;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime.Subscription;

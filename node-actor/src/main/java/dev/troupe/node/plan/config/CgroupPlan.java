@@ -1,21 +1,16 @@
 package dev.troupe.node.plan.config;
 
 import dev.troupe.api.Json;
-
 import dev.troupe.engine.pod.QualityOfService;
-
 import dev.troupe.node.plan.NodeContext;
-import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.OomVictims;
 import dev.troupe.node.port.LinuxResources;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Turns requests and limits into settings of control groups. */
 public final class CgroupPlan {
@@ -37,7 +32,6 @@ public final class CgroupPlan {
         }
         return QualityOfService.of(Json.toTree(pod.getSpec())).title();
     }
-
 
     /**
      * The pod's control group.

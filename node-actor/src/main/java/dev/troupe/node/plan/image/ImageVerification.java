@@ -55,5 +55,4 @@ public record ImageVerification(Policy policy, List<String> allowlist) {
         String below = ImageName.locate(entry + "/*");
         return repository.startsWith(below.substring(0, below.length() - "*/*".length()));
     }
-
 }

@@ -1,11 +1,10 @@
 package dev.troupe.node.plan.image;
 
-import dev.troupe.api.ImageName;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.GoUrl;
+import dev.troupe.api.ImageName;
 import dev.troupe.api.Json;
 import dev.troupe.node.port.RegistryAuth;
 import dev.troupe.protocol.log.FailureLog;

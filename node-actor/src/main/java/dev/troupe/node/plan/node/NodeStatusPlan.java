@@ -1,7 +1,5 @@
 package dev.troupe.node.plan.node;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
 import static dev.troupe.api.quantity.Quantity.canonical;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +12,7 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.node.port.NetworkNotReady;
 import dev.troupe.node.port.RuntimeStatus;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.ShutdownNotice;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;

@@ -89,7 +89,6 @@ final class PodPhase {
         return false;
     }
 
-
     static String of(JsonNode status) {
         return Json.text(status, "phase");
     }

@@ -1,12 +1,10 @@
 package dev.troupe.node.plan.image;
 
-import dev.troupe.node.plan.Pods;
-
-import dev.troupe.api.ImageName;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.api.ImageName;
 import dev.troupe.node.plan.BackOffEntry;
+import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.Scene;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;

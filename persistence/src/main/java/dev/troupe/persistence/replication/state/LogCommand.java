@@ -1,7 +1,6 @@
 package dev.troupe.persistence.replication.state;
 
 import dev.troupe.protocol.node.ClusterFeature;
-
 import java.util.List;
 
 /**
@@ -9,8 +8,10 @@ import java.util.List;
  * they must not change.
  */
 public sealed interface LogCommand {
-/** What a member needs to read it. A member that meets an unknown command can never apply the log again. */
-default ClusterFeature feature() { return ClusterFeature.REPLICATED_LOG; }
+    /** What a member needs to read it. A member that meets an unknown command can never apply the log again. */
+    default ClusterFeature feature() {
+        return ClusterFeature.REPLICATED_LOG;
+    }
 
     /** Adds rows to the journal. Each job is stored or refused as a whole. */
     record Append(List<List<LogRow>> jobs) implements LogCommand {}

@@ -1,9 +1,8 @@
 package dev.troupe.scheduler.plan.device;
 
-import dev.troupe.protocol.node.ClusterFeature;
-
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.troupe.scheduler.plan.filter;
 
 import dev.troupe.protocol.node.ClusterFeature;
-
 import dev.troupe.scheduler.plan.ClusterEvent;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;

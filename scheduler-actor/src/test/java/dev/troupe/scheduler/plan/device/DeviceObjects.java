@@ -1,11 +1,10 @@
 package dev.troupe.scheduler.plan.device;
 
-import dev.troupe.protocol.node.ClusterVersion;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.NodeBuilder;
 import dev.troupe.testkit.PodBuilder;

@@ -1,8 +1,6 @@
 package dev.troupe.benchmarks.client;
 
 import dev.troupe.client.access.LocalNodeStatus;
-
-import dev.troupe.cli.local.LocalCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,7 +1,5 @@
 package dev.troupe.benchmarks.fleet;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
@@ -10,7 +8,7 @@ import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.fleet.FleetJvm.Question;
 import dev.troupe.benchmarks.measure.Waiting;
-import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.adapter.ControlGroups;
 import dev.troupe.node.adapter.NodeCgroup;

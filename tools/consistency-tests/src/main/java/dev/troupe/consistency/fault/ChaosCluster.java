@@ -1,15 +1,14 @@
 package dev.troupe.consistency.fault;
 
-import dev.troupe.client.access.LocalNodeStatus;
-
 import dev.troupe.cli.chaos.ClusterDamage;
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.JournalStatus;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.JournalStatus;
+import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;

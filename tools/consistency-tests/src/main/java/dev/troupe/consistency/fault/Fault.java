@@ -1,10 +1,8 @@
 package dev.troupe.consistency.fault;
 
-import dev.troupe.client.access.ClusterDirectory;
-
 import dev.troupe.cli.chaos.ClusterDamage;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.chaos.Damage;
-import dev.troupe.cli.local.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -1,12 +1,9 @@
 package dev.troupe.simulator.cluster;
 
-import dev.troupe.controllermanager.SingletonTable;
-
-import dev.troupe.controllermanager.SingletonSpec;
-
 import com.typesafe.config.Config;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.cluster.nodelifecycle.TerminatedPods;
+import dev.troupe.controllermanager.SingletonSpec;
+import dev.troupe.controllermanager.SingletonTable;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
@@ -14,9 +11,6 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaLedger;
-import dev.troupe.controllermanager.ServiceNetworkConfig;
-import dev.troupe.service.allocator.ServiceAllocationRepairer;
-import dev.troupe.simulation.copy.CopyControlPlane;
 import dev.troupe.simulation.copy.CopyParts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,10 +64,12 @@ final class ControlPlane {
                 .toList();
         CopyParts parts = journal.parts();
         Config config = parts.config();
-        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.PLANS).forEach(spec -> add(spec.name(), spec.behavior()));
+        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.PLANS)
+                .forEach(spec -> add(spec.name(), spec.behavior()));
         add(QUOTAS, context -> QuotaLedger.create(context, parts.kinds(), world::instant));
         add(NODES, leases::lifecycleController);
-        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.SIMULATOR).forEach(spec -> add(spec.name(), spec.behavior()));
+        SingletonTable.ofCopy(config, parts.kinds(), SingletonSpec.Scope.SIMULATOR)
+                .forEach(spec -> add(spec.name(), spec.behavior()));
         parts.controllers()
                 .apply(parts.kinds())
                 .forEach((resource, controller) ->

@@ -12,7 +12,6 @@ import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
 import dev.troupe.node.port.SandboxFilter;
 import dev.troupe.node.port.SandboxSummary;
-import dev.troupe.protocol.pod.ExclusivePods;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,9 +55,9 @@ final class WorkerMachine implements Behaviour {
         this.world = world;
         this.leases = leases;
         this.invariants = invariants;
-        this.settings = NodeAgentSettings.of(ConfigFactory.parseString(SETTINGS.formatted(
-                        name, "192.0.2." + number, folder.resolve(name)))
-                .withFallback(journal.parts().config().getConfig("troupe.node")));
+        this.settings = NodeAgentSettings.of(
+                ConfigFactory.parseString(SETTINGS.formatted(name, "192.0.2." + number, folder.resolve(name)))
+                        .withFallback(journal.parts().config().getConfig("troupe.node")));
         this.view = journal.view(name);
         this.link = new Link(world, name, journal);
         this.runtime = new SimulatedRuntime(this, world, world::after, IpNetwork.parse("10.17." + number + ".0/24"));
