@@ -49,5 +49,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>workload-actor</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -39,5 +39,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
+      <artifactId>workload-actor</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -27,7 +27,7 @@ public final class CommandRunner {
             commandListHeading = "",
             footer = {
                 "",
-                "troupe help COMMAND describes a command and its options.",
+                
                 "In a checkout also: ./troupe test, lint, simulate, bench and package."
             })
     public static class Root implements Runnable {

@@ -20,6 +20,7 @@ public final class CommandTable {
         TRY("Try a change or a failure"),
         MANAGE("Manage users, images, volumes and the network"),
         RECOVER("Back up and recover"),
+        HELP("Read about a command"),
         /** Its commands are hidden. */
         INTERNAL("Only Troupe runs these");
 
@@ -71,7 +72,7 @@ public final class CommandTable {
         StringBuilder text = new StringBuilder();
         for (Topic topic : Topic.values()) {
             Map<String, CommandLine.Help> shown = new LinkedHashMap<>(help.subcommands());
-            shown.keySet().removeIf(name -> find(name).map(commands::get).orElse(null) != topic);
+            shown.keySet().removeIf(name -> find(name).map(commands::get).orElse(Topic.HELP) != topic);
             if (!shown.isEmpty()) {
                 text.append('\n').append(topic.heading).append(":\n").append(help.commandList(shown));
             }

@@ -1,5 +1,7 @@
 package dev.troupe.apiserver.audit;
 
+import java.util.stream.Collectors;
+
 import dev.troupe.api.ConfigTree;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.YamlDocuments;
@@ -128,6 +130,6 @@ public final class PolicyFile {
                 .filter(value -> value.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        path + ": \"" + name + "\" is unknown; allowed are " + Arrays.toString(values)));
+                        path + ": \"" + name + "\" is unknown; allowed are " + Stream.of(values).map(Object::toString).collect(Collectors.joining(", "))));
     }
 }

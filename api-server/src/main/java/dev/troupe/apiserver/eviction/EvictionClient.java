@@ -9,7 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;

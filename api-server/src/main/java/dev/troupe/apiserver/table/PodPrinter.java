@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import java.time.Instant;
 import java.util.List;
 

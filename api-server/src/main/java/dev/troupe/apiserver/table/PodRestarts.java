@@ -1,7 +1,7 @@
 package dev.troupe.apiserver.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -3,7 +3,7 @@ package dev.troupe.cli.kube;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import java.util.Set;
 
 /**

@@ -1,5 +1,9 @@
 package dev.troupe.cluster.succession;
 
+import dev.troupe.api.view.ObjectMetaView;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
 import dev.troupe.api.Failures;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.client.RestClient;
@@ -50,11 +54,11 @@ public final class SuccessorCheck {
                 .connectTimeout(CONNECT_TIMEOUT)
                 .responseTimeout(ANSWER_TIMEOUT)
                 .build()) {
-            return api.get("/api/v1/namespaces?limit=1&resourceVersion=0")
+            JsonNode list = api.get("/api/v1/namespaces?limit=1&resourceVersion=0")
                     .send()
-                    .body()
-                    .at("/metadata/resourceVersion")
-                    .asLong();
+                    .body();
+String revision = ObjectMetaView.of(list).resourceVersion();
+return revision.isEmpty() ? 0 : Long.parseLong(revision);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             LoggerFactory.getLogger(SuccessorCheck.class)
                     .debug("no other node serves {}: {}", endpoint, Failures.text(e));

@@ -146,7 +146,7 @@ class LostNodePodsTest extends LifecycleHarness {
 
     @Test
     void anOlderAgentIsNotTrustedToKnowTheTime() {
-        cluster.edit(NODE, node -> node.withObject("/metadata").remove("annotations"));
+        cluster.edit(NODE, node -> node.withObject("/status").remove("declaredFeatures"));
         cluster.create(replica("later", "node-1").annotation(StopAfter.ANNOTATION, "0s"));
         cluster.create(replica("once", "node-1").annotation(ExclusivePods.ANNOTATION, "true"));
         lose("node-1");

@@ -8,7 +8,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 final class HistoryLimitsTest {
-    private final HistoryLimits limits = new HistoryLimits(2, 3, 60, 100, "select fewer");
+    private final HistoryLimits limits = new HistoryLimits(2, 3, 60, 100, "list them in smaller pages");
 
     private static void assertRefused(int code, String words, ThrowingCallable call) {
         assertThatThrownBy(call)

@@ -1,5 +1,7 @@
 package dev.troupe.node.probe;
 
+import static org.awaitility.Awaitility.await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -89,7 +91,8 @@ class HookRunnerTest {
                 .isEmpty();
         assertThat(seen).containsExactly("/ok me kube-lifecycle/1.36", "/no me kube-lifecycle/1.36");
         server.stop(0);
-        assertThat(run(hook)).get().asString().endsWith("connect: connection refused");
+        // The socket may outlive the server for an instant, and accept a connection that nobody answers.
+await().untilAsserted(() -> assertThat(run(hook)).get().asString().endsWith("connect: connection refused"));
         assertThat(run("{\"httpGet\":{\"port\":\"web\"}}")).get().asString().contains("parsing \"web\"");
     }
 

@@ -1,7 +1,7 @@
 package dev.troupe.api.quantity;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

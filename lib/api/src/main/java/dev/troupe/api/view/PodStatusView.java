@@ -1,5 +1,7 @@
 package dev.troupe.api.view;
 
+import dev.troupe.api.PodLifecycle;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Conditions;

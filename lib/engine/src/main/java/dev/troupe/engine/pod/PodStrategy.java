@@ -7,7 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.defaults.AppArmorAnnotations;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.pod.ExclusivePods;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import dev.troupe.node.plan.DesiredPodState;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.PodWorkerState;

@@ -5,7 +5,7 @@ import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
-import dev.troupe.api.view.PodLifecycle;
+import dev.troupe.api.PodLifecycle;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

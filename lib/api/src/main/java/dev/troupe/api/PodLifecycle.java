@@ -1,4 +1,4 @@
-package dev.troupe.api.view;
+package dev.troupe.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
