@@ -28,7 +28,7 @@ class MainTest {
                 .getSubcommands()
                 .forEach((name, command) -> assertThat(help.contains("\n  " + name + ' '))
                         .as(name)
-                        .isEqualTo(!command.getCommandSpec().usageMessage().hidden() ));
+                        .isEqualTo(!command.getCommandSpec().usageMessage().hidden()));
         assertThat(Terminal.run("backup", "--help").output()).contains("Commands:", "  verify ");
     }
 }

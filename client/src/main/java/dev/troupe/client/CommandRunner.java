@@ -25,11 +25,7 @@ public final class CommandRunner {
             description = "A container orchestrator that speaks Kubernetes' API.",
             mixinStandardHelpOptions = true,
             commandListHeading = "",
-            footer = {
-                "",
-                
-                "In a checkout also: ./troupe test, lint, simulate, bench and package."
-            })
+            footer = {"", "In a checkout also: ./troupe test, lint, simulate, bench and package."})
     public static class Root implements Runnable {
         @Spec
         private CommandSpec spec = CommandSpec.create();

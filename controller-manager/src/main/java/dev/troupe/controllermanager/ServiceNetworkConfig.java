@@ -49,7 +49,10 @@ public record ServiceNetworkConfig(
                 JoiningSettings.ranges(config),
                 NodePortRange.parse(config.getString("troupe.services.node-ports")),
                 () -> links(config),
-                Optional.of("troupe.cluster.shared-address").filter(config::hasPath).map(config::getString).flatMap(IpAddress::read));
+                Optional.of("troupe.cluster.shared-address")
+                        .filter(config::hasPath)
+                        .map(config::getString)
+                        .flatMap(IpAddress::read));
     }
 
     private static List<IpNetwork> links(Config config) {

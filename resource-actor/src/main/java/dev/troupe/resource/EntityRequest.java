@@ -1,5 +1,6 @@
 package dev.troupe.resource;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
@@ -50,6 +51,9 @@ final class EntityRequest {
     /** While no node is lost, the pauses double up to this one: the entity is probably busy, and each copy adds to its load. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
 
+    /** A large write gets the time of such a link before it is sent again. Otherwise its copies would fill the link. */
+    private static final int SLOW_BYTES_A_SECOND = 256 * 1024;
+
     /** The count of messages after an only one was answered. */
     private static final int NO_FURTHER_MESSAGE = Integer.MIN_VALUE;
 
@@ -65,6 +69,7 @@ final class EntityRequest {
     private final String id;
     private final Instant began;
     private final Instant deadline;
+    private final long transferSeconds;
     private final InstantSource clock;
     private final CompletableFuture<Reply> result = new CompletableFuture<>();
     private final ExecutedWrites executed;
@@ -104,6 +109,8 @@ final class EntityRequest {
         this.id = request == null ? "" : UUID.randomUUID().toString();
         this.began = clock.instant();
         this.deadline = deadline;
+        this.transferSeconds =
+                bodyBytes(request) / SLOW_BYTES_A_SECOND; // now, because an entity in this JVM changes the object
         this.clock = clock;
     }
 
@@ -157,6 +164,24 @@ final class EntityRequest {
         }
     }
 
+    private static long bodyBytes(@Nullable WriteRequest request) {
+        if (request instanceof WriteRequest.Create create) {
+            return textLength(create.object());
+        }
+        if (request instanceof WriteRequest.Update update) {
+            return textLength(update.object());
+        }
+        return request instanceof WriteRequest.Patch patch ? patch.body().length : 0;
+    }
+
+    private static long textLength(JsonNode tree) {
+        long length = tree.isTextual() ? tree.textValue().length() : 1;
+        for (JsonNode child : tree) {
+            length += textLength(child);
+        }
+        return length;
+    }
+
     private boolean isDue() {
         Instant now = clock.instant();
         if (now.isBefore(quietUntil) && !start.nodeLost().getAsBoolean()) {
@@ -164,6 +189,7 @@ final class EntityRequest {
         }
         Duration waited = began.until(now);
         quietUntil = now.plus(waited.compareTo(LONGEST_PAUSE) < 0 ? waited : LONGEST_PAUSE)
+                .plusSeconds(transferSeconds)
                 .minus(ATTEMPT.dividedBy(2));
         return true;
     }

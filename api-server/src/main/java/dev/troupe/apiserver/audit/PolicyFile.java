@@ -1,7 +1,5 @@
 package dev.troupe.apiserver.audit;
 
-import java.util.stream.Collectors;
-
 import dev.troupe.api.ConfigTree;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.YamlDocuments;
@@ -10,11 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -129,7 +127,7 @@ public final class PolicyFile {
         return Stream.of(values)
                 .filter(value -> value.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        path + ": \"" + name + "\" is unknown; allowed are " + Stream.of(values).map(Object::toString).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new IllegalArgumentException(path + ": \"" + name + "\" is unknown; allowed are "
+                        + Stream.of(values).map(Object::toString).collect(Collectors.joining(", "))));
     }
 }

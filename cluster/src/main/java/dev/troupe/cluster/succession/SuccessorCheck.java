@@ -1,10 +1,8 @@
 package dev.troupe.cluster.succession;
 
-import dev.troupe.api.view.ObjectMetaView;
-
 import com.fasterxml.jackson.databind.JsonNode;
-
 import dev.troupe.api.Failures;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
@@ -57,8 +55,8 @@ public final class SuccessorCheck {
             JsonNode list = api.get("/api/v1/namespaces?limit=1&resourceVersion=0")
                     .send()
                     .body();
-String revision = ObjectMetaView.of(list).resourceVersion();
-return revision.isEmpty() ? 0 : Long.parseLong(revision);
+            String revision = ObjectMetaView.of(list).resourceVersion();
+            return revision.isEmpty() ? 0 : Long.parseLong(revision);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             LoggerFactory.getLogger(SuccessorCheck.class)
                     .debug("no other node serves {}: {}", endpoint, Failures.text(e));

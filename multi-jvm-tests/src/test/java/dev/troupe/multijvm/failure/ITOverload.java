@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.OwnCluster;
@@ -12,8 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Three control nodes with default settings work beside fifty busy processes. */
+/** Three control nodes with default settings work beside fifty busy processes, and on full links. */
 @OwnCluster
 @Tag("all")
 @Tag("long")
@@ -50,14 +53,14 @@ class ITOverload {
     void noLeaseIsLostNoNodeIsRestartedAndEachRequestIsAnswered() throws Exception {
         try (ClusterUnderTest cluster = ClusterUnderTest.start(3, 3)) {
             Api api = Api.of(cluster.kubeconfig(), Duration.ofSeconds(30));
-            write(api);
+            write(api, "");
             List<String> before = trouble(cluster);
             // In the session of this JVM they would starve the client, and the server would end its handshakes.
             Process busy = new ProcessBuilder(
                             "setsid", "timeout", "1h", "sh", "-c", "(while :; do :; done) & ".repeat(BUSY) + "wait")
                     .start();
             try (ScheduledExecutorService user = Executors.newSingleThreadScheduledExecutor()) {
-                user.scheduleWithFixedDelay(() -> write(api), 0, 250, TimeUnit.MILLISECONDS);
+                user.scheduleWithFixedDelay(() -> write(api, ""), 0, 250, TimeUnit.MILLISECONDS);
                 step("200 pods start", () -> startPods(api));
                 step("200 Services come and go", () -> deleteServices(api));
                 assertThat(trouble(cluster)).isEqualTo(before);
@@ -79,13 +82,44 @@ class ITOverload {
         }
     }
 
-    private void write(Api api) {
+    @Test
+    void largeObjectsOnSlowLinksCauseNoElection() throws Exception {
+        try (ClusterUnderTest cluster = ClusterUnderTest.start(3, 3)) {
+            Api api = Api.of(cluster.kubeconfig(), Duration.ofMinutes(1));
+            long term = api.get("/troupe/members").json().path("term").asLong();
+            List<String> before = trouble(cluster);
+            for (String node : NODES) {
+                Subprocess.output(("nsenter -n -t " + cluster.pid(node)
+                                + " tc qdisc add dev eth0 root tbf rate 20mbit burst 64k latency 50ms")
+                        .split(" "));
+            }
+            byte[] noise = new byte[750_000];
+            new Random(1).nextBytes(noise);
+            String data = Base64.getEncoder().encodeToString(noise);
+            step(
+                    "24 objects of 1 MB are written",
+                    () -> IntStream.range(0, 24)
+                            .boxed()
+                            .gather(Gatherers.mapConcurrent(3, i -> {
+                                write(api.at(cluster.address(NODES.get(i % 3))), data);
+                                return i;
+                            }))
+                            .forEach(_ -> {}));
+
+            assertThat(api.get("/troupe/members").json().path("term").asLong()).isEqualTo(term);
+            assertThat(trouble(cluster)).isEqualTo(before);
+            assertThat(answers.keySet()).contains("201").isSubsetOf("201", "429", "503");
+        }
+    }
+
+    private void write(Api api, String data) {
         long began = System.nanoTime();
         String answer;
         try {
-            answer = Integer.toString(
-                    api.post("/api/v1/namespaces/default/configmaps", "{\"metadata\":{\"generateName\":\"user-\"}}")
-                            .code());
+            answer = Integer.toString(api.post(
+                            "/api/v1/namespaces/default/configmaps",
+                            "{\"metadata\":{\"generateName\":\"user-\"},\"data\":{\"a\":\"" + data + "\"}}")
+                    .code());
         } catch (IllegalStateException unanswered) {
             answer = Failures.text(unanswered);
         }

@@ -1,8 +1,8 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.api.ImageName;
-import dev.troupe.api.SystemPriorities;
 import dev.troupe.api.PodLifecycle;
+import dev.troupe.api.SystemPriorities;
 import dev.troupe.node.plan.image.ImageVolumes;
 import dev.troupe.protocol.time.DurationLimits;
 import io.fabric8.kubernetes.api.model.Container;

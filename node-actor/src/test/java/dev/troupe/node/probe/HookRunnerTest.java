@@ -1,8 +1,7 @@
 package dev.troupe.node.probe;
 
-import static org.awaitility.Awaitility.await;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
@@ -92,7 +91,7 @@ class HookRunnerTest {
         assertThat(seen).containsExactly("/ok me kube-lifecycle/1.36", "/no me kube-lifecycle/1.36");
         server.stop(0);
         // The socket may outlive the server for an instant, and accept a connection that nobody answers.
-await().untilAsserted(() -> assertThat(run(hook)).get().asString().endsWith("connect: connection refused"));
+        await().untilAsserted(() -> assertThat(run(hook)).get().asString().endsWith("connect: connection refused"));
         assertThat(run("{\"httpGet\":{\"port\":\"web\"}}")).get().asString().contains("parsing \"web\"");
     }
 

@@ -28,7 +28,7 @@ final class Proposer {
     private static final long ANSWER_MILLIS = 1000;
 
     /** An entry gets that time again for each such part. Otherwise its copies would pile up in the log of a busy leader. */
-    private static final int BYTES_OF_AN_ANSWER = 512 * 1024;
+    private static final int BYTES_OF_AN_ANSWER = 128 * 1024;
 
     /** A new leader needs a moment before it takes commands. */
     private static final long SOON_MILLIS = 50;

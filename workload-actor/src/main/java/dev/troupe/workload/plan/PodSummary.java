@@ -1,11 +1,11 @@
 package dev.troupe.workload.plan;
 
 import com.fasterxml.jackson.core.io.NumberInput;
+import dev.troupe.api.PodLifecycle;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.ContainerStatusView;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.api.PodLifecycle;
 import dev.troupe.api.view.PodStatusView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;

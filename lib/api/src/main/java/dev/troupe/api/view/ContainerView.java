@@ -1,9 +1,8 @@
 package dev.troupe.api.view;
 
-import dev.troupe.api.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.PodLifecycle;
 import java.util.List;
 
 /** A container or an init container in the spec of a pod. */

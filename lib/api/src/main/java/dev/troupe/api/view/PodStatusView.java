@@ -1,11 +1,10 @@
 package dev.troupe.api.view;
 
-import dev.troupe.api.PodLifecycle;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.PodLifecycle;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -70,6 +70,8 @@ public final class RaftOptions {
         // Heartbeats do not wait behind large entries. MemberUpkeep ends the lead of a member whose entries do not
         // arrive.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, true);
+        // The thread that sends heartbeats would block with a second request if the first one filled the connection.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().toFile()));
         elections(properties);

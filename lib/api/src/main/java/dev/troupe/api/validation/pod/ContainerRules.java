@@ -1,11 +1,11 @@
 package dev.troupe.api.validation.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.PodLifecycle;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.Names;
 import dev.troupe.api.validation.common.Path;
-import dev.troupe.api.PodLifecycle;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
