@@ -79,6 +79,7 @@ public final class Loopback implements Tokens {
             headers.add(Map.entry("X-Forwarded-For", String.join(",", SourceAddresses.of(request))));
             this.client = RestClient.builder(
                             Authority.https(host, request.localAddress().port()), tls())
+                    .serverName("kubernetes") // the certificate may lack the address
                     .bearerToken(token)
                     .headers(headers)
                     .timeout(TIMEOUT)

@@ -108,6 +108,7 @@ public final class FakeHistory implements ClusterHistory {
     public void story(RevisionRange span, Consumer<JournalEntry> each) {
         asked.add(span);
         entries.stream()
+                .filter(entry -> entry.revision() <= span.upTo() || span.upTo() >= extent().head())
                 .filter(entry -> span.object() == null || entry.key().equals(span.object()))
                 .forEach(each);
     }

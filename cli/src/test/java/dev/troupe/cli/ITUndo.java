@@ -342,6 +342,11 @@ class ITUndo {
     }
 
     @Test
+    void aPeriodWithoutChangesNeedsNoConfirmation() {
+        assertThat(ends(0, admin.undo("--user nobody --since 0s"))).contains("Nothing to undo.");
+    }
+
+    @Test
     void refusesWhatItCannotMean() {
         assertThat(ends(1, admin.undo("-n default --yes --to 2001-01-01"))).contains("history begins at revision");
         assertThat(ends(1, admin.undo("-n default --yes"))).contains("--to MOMENT");

@@ -30,6 +30,7 @@ final class PolicyFileTest {
                 "rules: [{level: None, resources: [{group: apps/v1}]}]  | rules[0].resources[0].group: \"apps/v1\" is no API",
                 "rules: [{level: None, resources: [{resourceNames: [a]}]}] | rules[0].resources[0].resourceNames: needs",
                 "rules: [{level: None, omitStages: [Begin]}]          | rules[0].omitStages: \"Begin\" is unknown",
+                "rules: [{level: None, resources: [null]}]            | rules[0].resources[0]: must be an object",
                 "rules: [None]                                        | rules[0]: must be an object",
                 "rules: [{level: None]                                | line 3: did not find expected ',' or '}'",
                 "kind: Policy                                         | line 3: key \"kind\" already set",

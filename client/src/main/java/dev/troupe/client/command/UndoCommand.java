@@ -156,6 +156,8 @@ public final class UndoCommand implements Callable<Integer> {
         report = new UndoCall(_ -> {}, _ -> {}).send(client, options);
         if (!report.path("written").asBoolean()) {
             progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
+            report = new UndoCall(UndoCommand::progress, _ -> {})
+                    .send(client, options.remove(List.of("confirmed", "head")));
         }
     }
 

@@ -67,6 +67,9 @@ public final class VersionsRoute implements HistoryRoute {
         /** For each Secret, the last revision that has changed its content. Versions from it on have the present content. */
         private final Map<ResourceKey, Long> contentChanges = new HashMap<>();
 
+        /** Changes of content count up to here, also in an answer that ends earlier. Otherwise it would confirm guesses of old values. */
+        private long newest;
+
         Answer(ClusterHistory history, VisiblePast visible, OutputStream out) {
             this.history = history;
             this.visible = visible;
@@ -75,6 +78,7 @@ public final class VersionsRoute implements HistoryRoute {
 
         void write(Query query) {
             JournalRange extent = history.extent();
+            newest = extent.head();
             long end = query.has("head")
                     ? Math.min(history.revisionAt(parts.moment(query, "head")), extent.head())
                     : extent.head();
@@ -111,15 +115,17 @@ public final class VersionsRoute implements HistoryRoute {
                 return RevisionRange.FROM_THE_BEGINNING;
             }
             PointInTime since = parts.moment(query, "since");
-            long revision = history.revisionAt(since);
-            return since instanceof PointInTime.Revision ? Math.max(0, revision - 1) : revision;
+            return history.revisionAt(
+                    since instanceof PointInTime.Revision(long first)
+                            ? new PointInTime.Revision(Math.max(0, first - 1))
+                            : since);
         }
 
         /** From the last row before the period on. Without a period, as many of the newest rows as the limit allows. */
         private Deque<JournalEntry> rowsOf(ResourceKey key, long after, long head, ObjectNode first) {
             Deque<JournalEntry> rows = new ArrayDeque<>();
             visible.naming(key);
-            if (!visible.shows(key, head)) {
+            if (!visible.shows(key, newest)) {
                 return rows;
             }
             List<JournalSpace.Gap> gaps = history.space().gaps(key);
@@ -133,9 +139,11 @@ public final class VersionsRoute implements HistoryRoute {
                 first.withArray("missing").add(dropped(key, next - 1));
             }
             long[] bytes = {0};
-            history.story(new RevisionRange(RevisionRange.FROM_THE_BEGINNING, head, key), entry -> {
+            history.story(new RevisionRange(RevisionRange.FROM_THE_BEGINNING, newest, key), entry -> {
                 noteContent(entry);
-                if (!visible.shows(entry) || (!rows.isEmpty() && entry.changesOnlyStatus())) {
+                if (entry.revision() > head
+                        || !visible.shows(entry)
+                        || (!rows.isEmpty() && entry.changesOnlyStatus())) {
                     return;
                 }
                 if (entry.revision() <= after) {
@@ -159,10 +167,13 @@ public final class VersionsRoute implements HistoryRoute {
             visible.listing(selection);
             Set<ResourceKey> keys = new HashSet<>();
             Map<ResourceKey, Long> bytes = new HashMap<>();
-            history.story(period, entry -> {
+            history.story(new RevisionRange(period.after(), newest, null), entry -> {
                 ResourceKey key = entry.key();
                 if (selection.test(key) && !NEVER_DECLARED.contains(key.resource()) && isShown(entry)) {
                     noteContent(entry);
+                    if (entry.revision() > period.upTo()) {
+                        return;
+                    }
                     bytes.merge(key, (long) entry.object().jsonLength(), Long::sum);
                     if (Origin.of(entry) == Origin.PERSON || isLoss(entry)) {
                         keys.add(key);

@@ -57,13 +57,16 @@ final class UndoApi {
     private final Set<String> missing = new LinkedHashSet<>();
     private final Map<String, JsonNode> groups = new HashMap<>();
 
+    /** Only this is charged: an undo reads again and again, but keeps little more than its largest answer. */
+    private long largestAnswer;
+
     /** Runs before each request, and ends the undo by throwing. */
     @FunctionalInterface
     interface Guard {
         void check() throws IOException;
     }
 
-    /** @param memory is told the bytes of heap that each version needs, and throws if they are too many */
+    /** @param memory is told the bytes of heap that it needs in addition, and throws if they are too many */
     UndoApi(RestClient api, Guard guard, LongConsumer memory) {
         this.api = api;
         this.guard = guard;
@@ -205,10 +208,15 @@ final class UndoApi {
 
     private List<JsonNode> lines(InputStream body) throws IOException {
         List<JsonNode> lines = new ArrayList<>();
+        long bytes = 0;
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
             for (String text = reader.readLine(); text != null; text = reader.readLine()) {
                 JsonNode line = Json.read(text);
-                memory.accept((long) BYTES_A_CHARACTER * text.length() + structureBytes(line));
+                bytes += (long) BYTES_A_CHARACTER * text.length() + structureBytes(line);
+                if (bytes > largestAnswer) {
+                    memory.accept(bytes - largestAnswer);
+                    largestAnswer = bytes;
+                }
                 lines.add(line);
             }
         }

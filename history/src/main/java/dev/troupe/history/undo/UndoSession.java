@@ -56,9 +56,11 @@ final class UndoSession {
 
     private void sayMoments(UndoSelection selection, Consumer<String> progress) {
         Stream.of(request.to(), request.since())
-                .filter(Objects::nonNull)
+                .filter(moment -> moment != null && !moment.isExact())
                 .forEach(moment -> progress.accept(moment.understood(selection.after())));
-        Stream.ofNullable(request.until()).forEach(moment -> progress.accept(moment.understood(selection.upTo())));
+        Stream.ofNullable(request.until())
+                .filter(moment -> !moment.isExact())
+                .forEach(moment -> progress.accept(moment.understood(selection.upTo())));
     }
 
     /** What a deletion takes with it is known only at its end, and the name is not free before. Returns whether it has waited. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
 import dev.troupe.protocol.object.UserInfo;
@@ -180,5 +181,32 @@ class UndoRouteTest {
                 .isEqualTo("2020-07-01T16:00:00Z");
         assertThat(server.json("/troupe/at?at=now&zone=UTC").path("present").asBoolean())
                 .isTrue();
+    }
+
+    @Test
+    void anEarlierHeadDoesNotConfirmAGuessOfAReplacedSecret() throws Exception {
+        WrittenHistory history = new WrittenHistory(server.history);
+        String secret = "{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: default}, data: {key: %s}}";
+        for (String value : List.of("b2xk", "bmV3", "b2xk")) {
+            history.write("alice", "secrets", secret.formatted(value));
+        }
+        ResourceKey key = server.cluster
+                .put(WrittenHistory.yaml(secret.formatted("b2xk")))
+                .key();
+        server.cluster.edit(key, present -> Json.child(present, "metadata").put("uid", "uid-4")); // as in the history
+        allowBob(
+                "read",
+                "{nonResourceURLs: [/troupe/versions], verbs: [get]}, {apiGroups: [''], resources: [secrets], verbs: [get, list]}");
+
+        for (String selection : List.of("object=secret/db", "since=4")) {
+            String path = "/troupe/versions?" + selection;
+            assertThat(server.send(server.request(path).header("Impersonate-User", "bob"))
+                            .body())
+                    .containsOnlyOnce("b2xk");
+            assertThat(server.send(server.request(path + "&head=4").header("Impersonate-User", "bob"))
+                            .body())
+                    .contains("withheld")
+                    .doesNotContain("b2xk");
+        }
     }
 }

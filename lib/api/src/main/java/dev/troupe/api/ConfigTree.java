@@ -143,6 +143,9 @@ public final class ConfigTree {
     public List<ConfigTree> children(String field, Collection<String> known) {
         List<ConfigTree> children = new ArrayList<>();
         for (JsonNode element : list(field)) {
+            if (element.isNull()) {
+                wrongType(at(field) + '[' + children.size() + ']', element, "an object");
+            }
             children.add(new ConfigTree(at(field) + '[' + children.size() + ']', element, errors).allow(known));
         }
         return children;
