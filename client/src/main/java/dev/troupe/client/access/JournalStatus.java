@@ -23,7 +23,9 @@ public final class JournalStatus {
         List<String> lines = new ArrayList<>(List.of("journal   " + summary(journal)));
         for (JournalMembers.Member member : journal.members()) {
             Long lag = member.lag();
-            String behind = lag == null ? "" : lag == 0 ? ", up to date" : ", " + lag + " revisions behind";
+            String behind = lag == null || (lag == 0 && !member.answers())
+                    ? ""
+                    : lag == 0 ? ", up to date" : ", " + lag + " revisions behind";
             lines.add("  %-9s %s%s%s"
                     .formatted(member.name(), member.role(), member.answers() ? "" : ", does not answer", behind));
         }

@@ -297,6 +297,9 @@ public final class StatusCommand implements Callable<Integer> {
                     each.ociRuntime() == null ? "" : ", containers by " + each.ociRuntime());
             print("waiting", each.waiting() == null ? List.of() : List.of(each.waiting()));
         }
+        if (status.nodes().isEmpty()) {
+            System.out.println("nodes     unknown, because the API does not list them");
+        }
         print(status.parts());
     }
 }
