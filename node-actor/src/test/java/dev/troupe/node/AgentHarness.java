@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,6 +25,7 @@ import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;
 import dev.troupe.rbac.CallerClient;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -43,13 +45,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,9 @@ final class AgentHarness implements AutoCloseable {
     final List<String> gained = new CopyOnWriteArrayList<>();
 
     final ActorTestKit testKit;
-    private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
+    private final ActorTime time;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Executor blocking;
     private ActorRef<NodeAgentSupervisor.Command> agent;
     private ActorRef<Void> keeper;
     StaticPods statics;
@@ -89,10 +93,11 @@ final class AgentHarness implements AutoCloseable {
     @SuppressWarnings("NullAway.Init") // startAgent sets the fields of the static pods
     AgentHarness(Path folder, Behaviour behaviour, String more) {
         settings = settings(folder, more);
-        testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
-        ManualTime time = ManualTime.get(testKit.system());
+        testKit = ActorTestKit.create(ActorTime.config());
+        time = ActorTime.of(testKit.system());
+        blocking = time.counting(threads);
         HandTimer timer = new HandTimer();
-        clock.driving(timer::advance).driving(time::timePasses);
+        clock.driving(timer::advance).driving(time::advance);
         runtime = new SimulatedRuntime(behaviour, clock, timer);
         agent = startAgent();
     }
@@ -218,28 +223,18 @@ final class AgentHarness implements AutoCloseable {
     /** As {@link #passTimeUntil(Duration, Callable)}, with other steps. */
     void passTimeUntil(Duration limit, Duration step, Callable<Boolean> condition) throws Exception {
         Instant end = clock.instant().plus(limit);
+        settle();
         while (!condition.call()) {
-            if (!clock.instant().isBefore(end)) {
-                // The agent's threads may be behind, but the clock goes no further.
-                await("within " + limit).until(condition);
-                return;
-            }
+            assertThat(clock.instant())
+                    .as("the condition holds within %s", limit)
+                    .isBefore(end);
             clock.advance(step);
-            settle();
         }
     }
 
-    /** Waits until the agent is quiet: no write and no event for a moment. */
+    /** Waits until the agent has nothing to do before time passes or the test acts. */
     void settle() {
-        long[] last = {-1, 0};
-        await().pollInterval(Duration.ofMillis(5)).until(() -> {
-            long now = cluster.head() + events.all().size() + containers().hashCode();
-            if (now != last[0]) {
-                last[0] = now;
-                last[1] = System.nanoTime();
-            }
-            return System.nanoTime() - last[1] > 40_000_000;
-        });
+        time.rest();
     }
 
     /** The runtime's containers; none while it is broken. */
@@ -269,13 +264,13 @@ final class AgentHarness implements AutoCloseable {
     public void close() {
         testKit.shutdownTestKit();
         // A step that is under way would write into the folder while JUnit deletes it.
-        blocking.shutdownNow();
-        blocking.close();
+        threads.shutdownNow();
+        threads.close();
         runtime.close();
     }
 
     /** Timers of the simulated host, driven by the clock. */
-    private static final class HandTimer implements Timer {
+    private final class HandTimer implements Timer {
         private record Task(Duration at, Runnable run) {}
 
         private final List<Task> tasks = new ArrayList<>();
@@ -284,7 +279,7 @@ final class AgentHarness implements AutoCloseable {
         @Override
         public void after(Duration delay, Runnable task) {
             if (delay.isZero()) {
-                CompletableFuture.runAsync(task);
+                blocking.execute(task);
                 return;
             }
             synchronized (this) {

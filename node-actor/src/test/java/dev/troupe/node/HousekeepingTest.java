@@ -141,10 +141,6 @@ class HousekeepingTest {
         for (int i = 1; i <= 8; i++) {
             create("web-" + i, "i" + i + ":1", i);
         }
-        // An image is there before its pod has started, and the clock must not run ahead of that start.
-        for (int i = 1; i <= 8; i++) {
-            harness.awaitPhase("web-" + i, "Running");
-        }
         await().until(() -> images().size() == 8);
         harness.passTimeUntil(
                 Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
@@ -154,12 +150,7 @@ class HousekeepingTest {
         harness.awaitPhase("web-9", "Running");
         await().until(() -> images().size() == 9);
 
-        // The agent waits only 30 seconds for an evicted pod, so the clock must be slow while that pod ends.
-        harness.passTimeUntil(Duration.ofMinutes(2), Duration.ofSeconds(1), () -> told("Evicted"));
-        harness.passTimeUntil(
-                Duration.ofSeconds(10),
-                Duration.ofMillis(100),
-                () -> harness.containers().size() == 8 && harness.volumes.mounted.size() == 8);
+        harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> told("Evicted"));
         harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> images().size() == 8);
         JsonNode evicted = harness.status("web-1");
         assertThat(evicted.path("phase").asText()).isEqualTo("Failed");

@@ -16,6 +16,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.pod.PodResourceClaims;
 import dev.troupe.scheduler.plan.device.DeviceObjects;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -31,14 +32,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DeviceSchedulingTest {
-    private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
-    private final ManualClock clock = new ManualClock().driving(ManualTime.get(testKit.system())::timePasses);
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ManualClock clock = new ManualClock().driving(ActorTime.of(testKit.system())::advance);
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final RecordedEvents events = new RecordedEvents();
 

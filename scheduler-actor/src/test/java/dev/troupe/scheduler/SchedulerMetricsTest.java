@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -11,7 +12,6 @@ import dev.troupe.testkit.Metrics;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class SchedulerMetricsTest {
     private static final String POD_DURATION = "scheduler_pod_scheduling_sli_duration_seconds";
 
-    private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
-    private final ManualClock clock = new ManualClock().driving(ManualTime.get(testKit.system())::timePasses);
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ManualClock clock = new ManualClock().driving(ActorTime.of(testKit.system())::advance);
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
 
     @AfterEach

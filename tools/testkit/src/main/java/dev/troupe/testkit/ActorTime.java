@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -103,11 +104,30 @@ public final class ActorTime extends AbstractScheduler {
         }
     }
 
-    synchronized void begun() {
+    /** The same executor, whose tasks count as the work of actors. None of them may wait for time to pass. */
+    public Executor counting(Executor executor) {
+        return task -> {
+            begun();
+            try {
+                executor.execute(() -> {
+                    try {
+                        task.run();
+                    } finally {
+                        ended();
+                    }
+                });
+            } catch (RuntimeException e) {
+                ended();
+                throw e;
+            }
+        };
+    }
+
+    private synchronized void begun() {
         working++;
     }
 
-    synchronized void ended() {
+    private synchronized void ended() {
         working--;
         if (working == 0) {
             notifyAll();
@@ -121,6 +141,10 @@ public final class ActorTime extends AbstractScheduler {
 
     @Override
     public Cancellable scheduleOnce(FiniteDuration delay, Runnable task, ExecutionContext on) {
+        if (delay.toNanos() <= 0) { // as Pekko's own scheduler does
+            on.execute(task);
+            return new Handle();
+        }
         return add(delay.toNanos(), 0, task, on, new Handle());
     }
 

@@ -41,19 +41,7 @@ public final class CountedExecutor extends ExecutorServiceConfigurator {
 
         @Override
         public void execute(Runnable task) {
-            time.begun();
-            try {
-                super.execute(() -> {
-                    try {
-                        task.run();
-                    } finally {
-                        time.ended();
-                    }
-                });
-            } catch (RuntimeException e) {
-                time.ended();
-                throw e;
-            }
+            time.counting(super::execute).execute(task);
         }
     }
 }

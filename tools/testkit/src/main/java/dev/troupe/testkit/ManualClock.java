@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/**
- * A clock that only tests advance. To advance the timers of actors too, pass Pekko's manual time: {@code new
- * ManualClock().driving(ManualTime.get(system)::timePasses)}.
- */
+/** A clock that only tests advance. To advance the timers of actors too, let it drive an {@link ActorTime}. */
 public final class ManualClock implements InstantSource {
     /** The start time of a clock: a round number, so that times in failure messages are easy to read. */
     public static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
@@ -14,6 +13,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -24,7 +24,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the controllers' writes with the entities' own rules: defaults, validation, and comparison. */
 class RolloutOnRealRulesTest {
-    private final ActorTestKit testKit = ActorTestKit.create(ManualTime.config().withFallback(ConfigFactory.load()));
-    private final ManualClock clock = new ManualClock().driving(ManualTime.get(testKit.system())::timePasses);
+    private final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    private final ManualClock clock = new ManualClock().driving(ActorTime.of(testKit.system())::advance);
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final RecordedEvents events = new RecordedEvents();
     private final Controllers controllers =
