@@ -204,12 +204,11 @@ check_web_page() { (cd "$root/web-page" && npm ci --silent --no-audit --no-fund 
 
 # run_tests [--unit | --all] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
 run_tests() {
-  local unit='' names=() options=() listed argument
+  local unit='' options=() argument
   for argument in "$@"; do
     case "$argument" in
       --unit) unit=yes ;;
-      --all) ;;
-      [A-Z]*) IFS=, read -ra listed <<<"$argument" && names+=("${listed[@]%%#*}") ;;
+      --all | [A-Z]*) ;;
       *) options+=("$argument") ;;
     esac
   done
@@ -221,7 +220,6 @@ run_tests() {
     ensure_user
   fi
   compile_tests "${options[@]}"
-  [ -n "$unit" ] || prepare_clusters "${names[@]:-*}"
   say "running the tests, after $SECONDS s of builds"
   cd "$root" && exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp tools/test-queue/target/classes dev.troupe.testqueue.Main "$@"
 }
@@ -251,16 +249,6 @@ run_lint() {
     dev.troupe.lint.JavaLint "${modules[@]}"
 }
 
-# prepare_clusters CLASS…: the nodes of these tests start as those of users do, from the jars and with the JVM's cache.
-prepare_clusters() {
-  local name tests
-  tests=$(for name in "$@"; do find "$root/multi-jvm-tests/src/test/java" -name "$name.java"; done)
-  [ -n "$tests" ] || return 0
-  say "preparing the JVM's cache"
-  "$root/troupe" train
-  [[ $tests != */ITUpgrade.java* ]] || build_last_release
-}
-
 # Builds the release from which ITUpgrade starts, once on each machine.
 build_last_release() {
   local home=/var/cache/troupe/releases/$last_release
@@ -272,7 +260,7 @@ build_last_release() {
     mkdir -p "$home"
     git -C "$root" archive "$last_release" | tar -x -C "$home"
     sed -i /-Xplugin:ErrorProne/d "$home/pom.xml" # it changes no class, and takes most of the time
-    (cd "$home" && mvn -B -q -T 1C package -Dmaven.test.skip=true -pl cli -am && ./troupe train && touch complete)
+    (cd "$home" && unset TROUPE_BUILD && mvn -B -q -T 1C package -Dmaven.test.skip=true -pl cli -am && ./troupe train && touch complete)
   fi
   ln -sfn "$home" "$root/multi-jvm-tests/target/last-release"
 }
@@ -379,7 +367,12 @@ in_checkout() {
       [ "${1:-}" != make ] || require "$image_programs"
       build
       ;;
-    train) publish ;; # the tests run this command after their own build
+    # The queue of tests runs these two after its own build.
+    train) publish ;;
+    build-last-release)
+      build_last_release
+      exit
+      ;;
     *) build ;;
   esac
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @OwnCluster
 @Tag("long")
+@Tag("last-release")
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 class ITUpgrade {
     /** {@code ./troupe test} builds the last release. */

@@ -19,7 +19,9 @@ final class JobQueue {
         List<TestJob> taken = new ArrayList<>();
         for (TestJob job : waiting) {
             long used = running.stream().mapToLong(each -> each.load().percent).sum();
-            if (used == 0 || used + job.load().percent <= budget) {
+            boolean early =
+                    job.startsNodes() && running.stream().anyMatch(each -> each.load() == TestJob.Load.PREPARATION);
+            if (!early && (used == 0 || used + job.load().percent <= budget)) {
                 running.add(job);
                 taken.add(job);
             }

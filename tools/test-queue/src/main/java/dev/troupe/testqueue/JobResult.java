@@ -51,10 +51,11 @@ record JobResult(int passed, int skipped, List<Failed> failures) {
         return factory;
     }
 
-    static JobResult ofLint(Path logs, int exitCode) {
+    /** The linters count as one test. */
+    static JobResult ofCommand(TestJob job, Path logs, int exitCode) {
         return exitCode == 0
-                ? new JobResult(1, 0, List.of())
-                : failed("./troupe lint", "it has ended with exit code " + exitCode, logs);
+                ? new JobResult(job.equals(TestJob.LINT) ? 1 : 0, 0, List.of())
+                : failed("./troupe " + job.name(), "it has ended with exit code " + exitCode, logs);
     }
 
     private static JobResult of(Element test, Path logs) {

@@ -66,8 +66,8 @@ public final class Main {
                 ProcessHandle.current().children().forEach(JobSession::promote);
             }
             Ended ended = awaitAnEnd(queue);
-            JobResult result = ended.job().equals(TestJob.LINT)
-                    ? JobResult.ofLint(ended.logs(), ended.exitCode())
+            JobResult result = ended.job().isCommand()
+                    ? JobResult.ofCommand(ended.job(), ended.logs(), ended.exitCode())
                     : JobResult.read(ended.logs(), ended.exitCode());
             out.printf(
                     "%s [%d/%d] %s took %s (%s)%n",

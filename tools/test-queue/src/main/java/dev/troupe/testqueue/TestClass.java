@@ -51,6 +51,11 @@ record TestClass(Path module, String name, List<String> annotations) {
         return name.substring(name.lastIndexOf('.') + 1);
     }
 
+    /** Whether it needs the program as users have it. */
+    boolean startsNodes() {
+        return !isUnitTest() && module.endsWith("multi-jvm-tests");
+    }
+
     boolean isUnitTest() {
         return name.endsWith("Test");
     }

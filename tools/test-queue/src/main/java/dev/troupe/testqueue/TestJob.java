@@ -3,18 +3,25 @@ package dev.troupe.testqueue;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Classes of one module that run in one JVM. */
+/** Classes of one module that run in one JVM. A job without classes runs the command of {@code ./troupe} that has its name. */
 record TestJob(String name, Load load, List<TestClass> classes) {
-    /** {@code ./troupe lint}, which counts as one test. */
     static final TestJob LINT = new TestJob("lint", Load.BACKGROUND, List.of());
+
+    /** The jobs with whole nodes wait for these two, while the tests of the modules use the other cores. */
+    static final TestJob TRAINING = new TestJob("train", Load.PREPARATION, List.of());
+
+    static final TestJob LAST_RELEASE = new TestJob("build-last-release", Load.PREPARATION, List.of());
 
     /** How much of the machine a job needs. Jobs start in this order. */
     enum Load {
         /** Work that waits for no real time. It gets the processor only while no other job wants it. */
         BACKGROUND(0),
+        /** What builds the programs of nodes. */
+        PREPARATION(65),
         /** The integration tests of a module, one after the other. They mostly wait for a disk, a runtime or a timeout. */
         INTEGRATION(45),
         /** The unit tests of a module, several at a time. */
@@ -38,7 +45,7 @@ record TestJob(String name, Load load, List<TestClass> classes) {
                 return test.hasTag("background") ? BACKGROUND : UNIT;
             } else if (test.has("OwnCluster")) {
                 return test.has("Isolated") ? ALONE : OWN_CLUSTER;
-            } else if (test.module().endsWith("multi-jvm-tests")) {
+            } else if (test.startsNodes()) {
                 return SHARED_CLUSTER;
             }
             return test.has("Isolated") ? ALONE : INTEGRATION;
@@ -47,22 +54,39 @@ record TestJob(String name, Load load, List<TestClass> classes) {
 
     /** Large jobs come first, so that small ones fill the gaps at the end. */
     static List<TestJob> of(List<TestClass> classes) {
-        return classes.stream().collect(groupingBy(TestJob::nameFor)).entrySet().stream()
-                .map(job -> new TestJob(job.getKey(), Load.of(job.getValue().getFirst()), job.getValue()))
-                .sorted(Comparator.comparing(TestJob::load)
-                        .thenComparingInt(job -> -job.classes().size())
-                        .thenComparing(TestJob::name))
-                .toList();
+        List<TestJob> jobs = new ArrayList<>();
+        classes.stream()
+                .collect(groupingBy(TestJob::nameFor))
+                .forEach((name, same) -> jobs.add(new TestJob(name, Load.of(same.getFirst()), same)));
+        if (classes.stream().anyMatch(TestClass::startsNodes)) {
+            jobs.add(TRAINING);
+        }
+        if (classes.stream().anyMatch(test -> test.hasTag("last-release"))) {
+            jobs.add(LAST_RELEASE);
+        }
+        jobs.sort(Comparator.comparing(TestJob::load)
+                .thenComparingInt(job -> -job.classes().size())
+                .thenComparing(TestJob::name));
+        return jobs;
     }
 
     private static String nameFor(TestClass test) {
         return test.module().getFileName()
                 + switch (Load.of(test)) {
                     case BACKGROUND -> ".background";
+                    case PREPARATION -> throw new IllegalStateException("no class is a preparation: " + test.name());
                     case UNIT -> ".unit";
                     case INTEGRATION, SHARED_CLUSTER -> ".integration";
                     case OWN_CLUSTER, ALONE -> "." + test.shape().orElse(test.simpleName());
                 };
+    }
+
+    boolean isCommand() {
+        return classes.isEmpty();
+    }
+
+    boolean startsNodes() {
+        return classes.stream().anyMatch(TestClass::startsNodes);
     }
 
     Path module() {

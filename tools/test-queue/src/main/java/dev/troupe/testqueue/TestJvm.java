@@ -26,10 +26,10 @@ record TestJvm(Path checkout, TestSelection selection) {
      * @param background whether it gets the lowest priority
      */
     Process start(TestJob job, Path logs, boolean background) throws IOException {
-        boolean lint = job.equals(TestJob.LINT);
-        List<String> command = lint ? List.of("env", "TROUPE_BUILD=no", "./troupe", "lint") : junit(job, logs);
+        List<String> command =
+                job.isCommand() ? List.of("env", "TROUPE_BUILD=no", "./troupe", job.name()) : junit(job, logs);
         return new ProcessBuilder(JobSession.command(command, background))
-                .directory((lint ? checkout : job.module()).toFile())
+                .directory((job.isCommand() ? checkout : job.module()).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Files.createDirectories(logs).resolve(OUTPUT).toFile())
                 .start();
@@ -49,7 +49,7 @@ record TestJvm(Path checkout, TestSelection selection) {
         if (job.classes().stream().anyMatch(test -> test.hasTag("optimized"))) {
             command.add("-XX:TieredStopAtLevel=4");
         }
-        if (job.module().endsWith("multi-jvm-tests")) { // its nodes start from the jars, as those of users do
+        if (job.startsNodes()) { // its nodes start from the jars, as those of users do
             command.add("-Dtroupe.home=" + checkout);
         }
         command.addAll(selection.properties());

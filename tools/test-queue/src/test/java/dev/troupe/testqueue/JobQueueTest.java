@@ -17,7 +17,7 @@ class JobQueueTest {
             test("a", "Helper"),
             test("multi-jvm-tests", "ITPods"),
             test("multi-jvm-tests", "ITDrain", "@Isolated"),
-            test("multi-jvm-tests", "ITOwn", "@OwnCluster", "@Tag(\"all\")"));
+            test("multi-jvm-tests", "ITOwn", "@OwnCluster", "@Tag(\"all\")", "@Tag(\"last-release\")"));
 
     private static TestClass test(String module, String name, String... annotations) {
         return new TestClass(Path.of(module), "example." + name, List.of(annotations));
@@ -43,12 +43,18 @@ class JobQueueTest {
 
     @Test
     void jobsShareTheCoresAndElectionsRunAlone() {
-        assertThat(rounds(1)).hasSize(5);
+        assertThat(rounds(1)).hasSize(7).startsWith("build-last-release", "train");
         assertThat(rounds(2))
                 .containsExactly(
-                        "a.integration a.unit", "multi-jvm-tests.ITOwn", "multi-jvm-tests.integration", "a.ITVotes");
+                        "build-last-release train a.integration",
+                        "a.unit multi-jvm-tests.ITOwn",
+                        "multi-jvm-tests.integration",
+                        "a.ITVotes");
         assertThat(rounds(64))
-                .containsExactly("a.integration a.unit multi-jvm-tests.ITOwn multi-jvm-tests.integration", "a.ITVotes");
+                .containsExactly(
+                        "build-last-release train a.integration a.unit",
+                        "multi-jvm-tests.ITOwn multi-jvm-tests.integration",
+                        "a.ITVotes");
     }
 
     @Test
