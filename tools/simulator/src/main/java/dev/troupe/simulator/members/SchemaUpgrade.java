@@ -37,10 +37,17 @@ final class SchemaUpgrade {
         scenario.agenda.after(2 * SECOND, () -> finish(random));
         Jvm jvm = scenario.anyMachine(random).jvm;
         if (jvm != null
-                && scenario.machines.stream().allMatch(machine -> machine.database.schema == SCHEMA)
+                && scenario.machines.stream().allMatch(this::isUpgraded)
                 && scenario.jvms().noneMatch(other -> other.machine.database.finished == SCHEMA)) {
             jvm.machine.database.finished = SCHEMA;
         }
+    }
+
+    /** A machine that was removed does not start, so it never migrates its database. */
+    private boolean isUpgraded(ControlMachine machine) {
+        boolean member = scenario.witness.state().wanted().stream()
+                .anyMatch(each -> each.name().equals(machine.settings.name()));
+        return machine.database.schema == SCHEMA || (machine.installed == SCHEMA && !member);
     }
 
     boolean isOver() {

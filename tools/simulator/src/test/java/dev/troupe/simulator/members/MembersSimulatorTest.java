@@ -28,7 +28,7 @@ class MembersSimulatorTest {
         Search search = new Search(simulator, reports::add);
 
         LongStream.rangeClosed(1, SEEDS).forEach(search::run);
-        LongStream.of(397, 405, 645, 871, 1467, 2203, 2378, 1798633661527L)
+        LongStream.of(397, 405, 645, 871, 1467, 2203, 2378, 1798633661527L, 1798692036698L)
                 .forEach(search::run); // these have failed once
 
         assertThat(reports).isEmpty();
