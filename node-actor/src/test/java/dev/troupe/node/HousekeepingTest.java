@@ -141,6 +141,9 @@ class HousekeepingTest {
         for (int i = 1; i <= 8; i++) {
             create("web-" + i, "i" + i + ":1", i);
         }
+        for (int i = 1; i <= 8; i++) {
+            harness.awaitPhase("web-" + i, "Running");
+        }
         await().until(() -> images().size() == 8);
         harness.passTimeUntil(
                 Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
@@ -151,6 +154,8 @@ class HousekeepingTest {
         await().until(() -> images().size() == 9);
 
         harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> told("Evicted"));
+        harness.passTimeUntil(
+                Duration.ofSeconds(10), () -> harness.containers().size() == 8 && harness.volumes.mounted.size() == 8);
         harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> images().size() == 8);
         JsonNode evicted = harness.status("web-1");
         assertThat(evicted.path("phase").asText()).isEqualTo("Failed");
