@@ -200,7 +200,12 @@ lint_shell() {
 }
 
 # The web page: format, linter, types, tests, and whether the committed page is the result of its source.
-check_web_page() { (cd "$root/web-page" && npm ci --silent --no-audit --no-fund && npm run --silent check); }
+check_web_page() {
+  require "$lint_programs"
+  cd "$root/web-page" || exit
+  npm ci --silent --no-audit --no-fund
+  NO_COLOR=1 exec npm run --silent check
+}
 
 # run_tests [--unit | --all] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
 run_tests() {
@@ -238,10 +243,9 @@ run_lint() {
   cd "$root" || exit
   if [ $# = 0 ]; then
     require "$lint_programs"
-    say "checking the scripts, the format and the web page"
+    say "checking the scripts and the format"
     lint_shell
     maven -q spotless:check
-    check_web_page
     mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
   fi
   say "running Error Prone and NullAway"
@@ -324,7 +328,8 @@ Runs Troupe in simulated time with random faults, and checks its invariants.
 USAGE
       exit
       ;;
-    lint) echo 'Usage: ./troupe lint [MODULE…]: runs all formatters and linters, or only Error Prone on some modules.' && exit ;;
+    lint) echo 'Usage: ./troupe lint [MODULE…]: runs the formatters and linters of Java and scripts, or only Error Prone on some modules.' && exit ;;
+    check-web-page) echo 'Usage: ./troupe check-web-page: runs the formatter, linter, type checker and tests of the web page.' && exit ;;
     package) echo 'Usage: ./troupe package: writes an archive and packages to dist/. Needs root.' && exit ;;
     bench)
       [ -d "$program/benchmarks" ] || {
@@ -354,6 +359,7 @@ in_checkout() {
   case "$command" in
     test) run_tests "$@" ;;
     lint) run_lint "$@" ;;
+    check-web-page) check_web_page ;;
     bench) run_benchmark "$@" ;;
     simulate) run_simulator "$@" ;;
     package) make_packages ;;

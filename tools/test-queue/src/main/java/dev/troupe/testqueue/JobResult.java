@@ -51,10 +51,10 @@ record JobResult(int passed, int skipped, List<Failed> failures) {
         return factory;
     }
 
-    /** The linters count as one test. */
+    /** Each check counts as one test. */
     static JobResult ofCommand(TestJob job, Path logs, int exitCode) {
         return exitCode == 0
-                ? new JobResult(job.equals(TestJob.LINT) ? 1 : 0, 0, List.of())
+                ? new JobResult(TestJob.CHECKS.contains(job) ? 1 : 0, 0, List.of())
                 : failed("./troupe " + job.name(), "it has ended with exit code " + exitCode, logs);
     }
 

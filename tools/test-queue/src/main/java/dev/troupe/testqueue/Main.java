@@ -47,7 +47,7 @@ public final class Main {
         List<TestJob> jobs = new ArrayList<>(
                 TestJob.of(classes.stream().filter(selection::includes).toList()));
         if (selection.includesLint()) {
-            jobs.addFirst(TestJob.LINT);
+            jobs.addAll(0, TestJob.CHECKS);
         }
         Path logs = Files.createTempDirectory(Files.createDirectories(checkout.resolve("target")), "tests-");
         out.println("The output of the tests goes to " + logs);

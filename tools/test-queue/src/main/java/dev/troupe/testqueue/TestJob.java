@@ -11,6 +11,11 @@ import java.util.List;
 record TestJob(String name, Load load, List<TestClass> classes) {
     static final TestJob LINT = new TestJob("lint", Load.BACKGROUND, List.of());
 
+    /** No part of {@link #LINT}, because Vitest and npm have limits in real time, which the lowest priority exceeds. */
+    static final TestJob WEB_PAGE = new TestJob("check-web-page", Load.UNIT, List.of());
+
+    static final List<TestJob> CHECKS = List.of(LINT, WEB_PAGE);
+
     /** The jobs with whole nodes wait for these two, while the tests of the modules use the other cores. */
     static final TestJob TRAINING = new TestJob("train", Load.PREPARATION, List.of());
 

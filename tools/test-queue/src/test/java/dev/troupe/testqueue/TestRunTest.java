@@ -62,7 +62,9 @@ class TestRunTest {
 
         assertThat(run("--all")).isFalse();
 
-        assertThat(output.toString(UTF_8)).contains("a finding of lint").endsWith("\n0 passed, 1 failed\n");
+        assertThat(output.toString(UTF_8))
+                .contains("a finding of lint", "a finding of check-web-page")
+                .endsWith("\n0 passed, 2 failed\n");
     }
 
     @ParameterizedTest
