@@ -29,7 +29,9 @@ public enum ClusterFeature {
     /** Votes on the leases of nodes, on the port of the log. */
     LEASE_QUESTIONS(4),
     /** A singleton that is disabled on its node still answers health checks. */
-    IDLE_SINGLETONS(4);
+    IDLE_SINGLETONS(4),
+    /** Snapshots, moves, standby copies and backups of local volumes. */
+    VOLUME_COPIES(4);
 
     private final int since;
 

@@ -1,0 +1,59 @@
+package dev.troupe.protocol.volume.copy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.ObjectMetaView;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A VolumeSnapshot that can be restored.
+ *
+ * @param time the moment that it shows
+ * @param isOfUndo whether it has content that an operation has replaced
+ */
+public record ReadySnapshot(String name, Instant time, boolean isOfUndo) {
+    public static final String API_VERSION = "snapshot.storage.k8s.io/v1";
+    public static final String RESOURCE = "volumesnapshots.snapshot.storage.k8s.io";
+
+    /** Times may be whole seconds. Of two equal ones, that of an undo is the later, because the pods had stopped. */
+    private static final Comparator<ReadySnapshot> ORDER = Comparator.comparing(ReadySnapshot::time)
+            .thenComparing(ReadySnapshot::isOfUndo)
+            .thenComparing(ReadySnapshot::name);
+
+    /** Empty if the snapshot is not ready, or is being deleted. */
+    public static Optional<ReadySnapshot> of(JsonNode snapshot) {
+        ObjectMetaView metadata = ObjectMetaView.of(snapshot);
+        if (!snapshot.at("/status/readyToUse").asBoolean() || metadata.isTerminating()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new ReadySnapshot(
+                    metadata.name(),
+                    Instant.parse(snapshot.at("/status/creationTime").asText()),
+                    "undo".equals(metadata.labels().get("local.troupe.dev/created-by"))));
+        } catch (DateTimeParseException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** The last one up to a moment whose source has the name of this claim. See {@link #isOfEarlierClaim}. */
+    public static Optional<ReadySnapshot> last(JsonNode claim, List<JsonNode> snapshots, Instant moment) {
+        ObjectMetaView metadata = ObjectMetaView.of(claim);
+        return snapshots.stream()
+                .filter(each -> each.at("/spec/source/persistentVolumeClaimName")
+                        .asText()
+                        .equals(metadata.name()))
+                .filter(each -> ObjectMetaView.of(each).namespace().equals(metadata.namespace()))
+                .flatMap(each -> of(each).stream())
+                .filter(each -> !each.time.isAfter(moment))
+                .max(ORDER);
+    }
+
+    /** Whether it is older than the claim that has its source's name now. */
+    public boolean isOfEarlierClaim(JsonNode claim) {
+        return time.isBefore(ObjectMetaView.of(claim).creationTimestamp());
+    }
+}

@@ -1,0 +1,201 @@
+package dev.troupe.protocol.volume.copy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/** A view of a VolumeCopy: the order to a node to have a copy of a local volume, and the node's report. */
+public record VolumeCopy(JsonNode tree) {
+    /** Why a copy exists. */
+    public enum Purpose {
+        /** It never changes once it is ready. */
+        SNAPSHOT,
+        /** It follows a volume of another node. */
+        STANDBY,
+        /** It follows a volume, and each version goes to the backup target. */
+        BACKUP,
+        /** It is not consistent before it is installed. Content that the node has of the volume is set aside. */
+        MOVE,
+        /** The first content of a volume that has no PersistentVolume yet. Discarding it deletes that content. */
+        NEW,
+        /** It replaces the volume's content, of which a snapshot exists. */
+        REVERT,
+        /** The volume itself on the node that it leaves. It is ready while that node has content. */
+        FORMER
+    }
+
+    /** When the copy becomes the volume on its node. The volume must be closed, unless it is new. */
+    public enum Install {
+        NOT_YET,
+        /** After it has got the last changes of its source, which no pod may use. */
+        LATEST,
+        /** As soon as it is ready. Without a source, the node's own content of the volume will do. */
+        AS_IT_IS
+    }
+
+    /** A failed attempt changes no phase. It leaves a message, and is repeated. */
+    public enum Phase {
+        PENDING,
+        COPYING,
+        /** The first transfer is complete. It stays ready during later ones. */
+        READY,
+        INSTALLED,
+        /** The node does not have the content, and cannot get it. */
+        LOST,
+        DISCARDED
+    }
+
+    public static ResourceKey key(String name) {
+        return ResourceKey.clusterScoped(Resources.VOLUME_COPIES, name);
+    }
+
+    /**
+     * A new object, to whose spec the caller adds. A node executes each name only once, so it must be unique for all time.
+     *
+     * @param claim as {@code NAMESPACE/NAME}
+     */
+    public static ObjectNode draft(
+            String name, Purpose purpose, String node, String volume, String claim, VolumeForm form) {
+        ObjectNode object = Json.object().put("apiVersion", "troupe.dev/v1").put("kind", "VolumeCopy");
+        object.putObject("metadata").put("name", name);
+        object.putObject("spec")
+                .put("purpose", Words.of(purpose))
+                .put("nodeName", node)
+                .put("volumeName", volume)
+                .put("claim", claim)
+                .put("form", Words.of(form));
+        return object;
+    }
+
+    public String name() {
+        return ObjectMetaView.of(tree).name();
+    }
+
+    public Purpose purpose() {
+        return Words.read(Purpose.class, spec("purpose")).orElse(Purpose.SNAPSHOT);
+    }
+
+    public String node() {
+        return spec("nodeName");
+    }
+
+    public String volume() {
+        return spec("volumeName");
+    }
+
+    /** As {@code NAMESPACE/NAME}. */
+    public String claim() {
+        return spec("claim");
+    }
+
+    public VolumeForm form() {
+        return Words.read(VolumeForm.class, spec("form")).orElse(VolumeForm.FILE_SYSTEM);
+    }
+
+    public Install install() {
+        return Words.read(Install.class, spec("install")).orElse(Install.NOT_YET);
+    }
+
+    public String sourceNode() {
+        return source("nodeName");
+    }
+
+    public String sourceVolume() {
+        return source("volumeName");
+    }
+
+    public String sourceCopy() {
+        return source("copyName");
+    }
+
+    public String sourceBackup() {
+        return source("backup");
+    }
+
+    /** Zero if the source is copied once. */
+    public Duration interval() {
+        return Duration.ofSeconds(tree.path("spec").path("intervalSeconds").asLong());
+    }
+
+    public boolean isPooled() {
+        return tree.path("spec").path("pooled").asBoolean();
+    }
+
+    public boolean isExpendable() {
+        return tree.path("spec").path("expendable").asBoolean();
+    }
+
+    public boolean isToBeDiscarded() {
+        return tree.path("spec").path("discard").asBoolean();
+    }
+
+    public Phase phase() {
+        return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
+    }
+
+    /** The cause of the last attempt's failure; empty if it has succeeded. */
+    public String message() {
+        return status("message");
+    }
+
+    /** The moment that a consistent copy shows. For a backup, that of the last one in the target. */
+    public Optional<Instant> contentTime() {
+        try {
+            return Optional.of(Instant.parse(status("contentTime")));
+        } catch (DateTimeParseException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a copy that follows its source has missed three intervals and a minute. */
+    public boolean isTooOld(Instant now) {
+        Instant since = contentTime().orElse(ObjectMetaView.of(tree).creationTimestamp());
+        Duration allowed = interval().multipliedBy(3).plusMinutes(1);
+        return interval().isPositive() && !isToBeDiscarded() && since != null && now.isAfter(since.plus(allowed));
+    }
+
+    /** Whether it is renewed at intervals: a standby copy or a backup. */
+    public boolean follows() {
+        return interval().isPositive() && !isToBeDiscarded();
+    }
+
+    /** Whether the last attempt to renew a copy that follows its source has failed. */
+    public boolean isFailing() {
+        return follows() && (!message().isEmpty() || phase() == Phase.LOST);
+    }
+
+    public boolean isLostSnapshot() {
+        return purpose() == Purpose.SNAPSHOT && phase() == Phase.LOST && !isToBeDiscarded();
+    }
+
+    public long sizeBytes() {
+        return tree.path("status").path("sizeBytes").asLong();
+    }
+
+    public long copiedBytes() {
+        return tree.path("status").path("copiedBytes").asLong();
+    }
+
+    public long totalBytes() {
+        return tree.path("status").path("totalBytes").asLong();
+    }
+
+    private String spec(String field) {
+        return Json.text(tree.path("spec"), field);
+    }
+
+    private String source(String field) {
+        return Json.text(tree.path("spec").path("source"), field);
+    }
+
+    private String status(String field) {
+        return Json.text(tree.path("status"), field);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.troupe.protocol.volume.copy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.protocol.volume.SizeLimit;
+
+/** How a local volume lies on its node. A copy can only fill a volume of its own form. */
+public enum VolumeForm {
+    /** An ext4 file system in a file. */
+    FILE_SYSTEM,
+    /** A file that pods get as a device. */
+    BLOCK,
+    /** A directory. Its copies are tar archives. */
+    DIRECTORY;
+
+    /** @param volume a PersistentVolume of the built-in provisioner */
+    public static VolumeForm of(JsonNode volume) {
+        if (Json.text(volume.path("spec"), "volumeMode").equals("Block")) {
+            return BLOCK;
+        }
+        String limit = Json.text(volume.at("/spec/csi/volumeAttributes"), SizeLimit.KEY);
+        return SizeLimit.of(limit) == SizeLimit.FILE_SYSTEM ? FILE_SYSTEM : DIRECTORY;
+    }
+}

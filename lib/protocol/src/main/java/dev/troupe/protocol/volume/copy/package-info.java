@@ -1,0 +1,5 @@
+/** Copies of local volumes: the orders to nodes, and the annotations that ask for them (ADR 102). */
+@NullMarked
+package dev.troupe.protocol.volume.copy;
+
+import org.jspecify.annotations.NullMarked;
