@@ -203,6 +203,16 @@ metadata: {name: sample}
 spec: {address: 192.168.10.1, peerASN: 64512, localASN: 4200000000, bfd: {enabled: false}}
 ---
 apiVersion: troupe.dev/v1
+kind: VolumeCopy
+metadata: {name: sample}
+spec: {purpose: Standby, form: FileSystem, nodeName: b, volumeName: data, intervalSeconds: 10, source: {nodeName: a, volumeName: data}}
+---
+apiVersion: troupe.dev/v1
+kind: VolumeOperation
+metadata: {name: sample, namespace: default}
+spec: {type: Move, claimName: data}
+---
+apiVersion: troupe.dev/v1
 kind: IPAddressPool
 metadata: {name: sample}
 spec: {addresses: [192.168.10.0/28], autoAssign: false}

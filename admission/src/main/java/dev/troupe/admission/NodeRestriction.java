@@ -92,10 +92,10 @@ public final class NodeRestriction implements ObjectClient {
                 }
                 yield request;
             }
-            case Resources.PERSISTENT_VOLUME_CLAIMS -> {
+            case Resources.PERSISTENT_VOLUME_CLAIMS, Resources.VOLUME_COPIES -> {
                 if (!(request instanceof WriteRequest.Patch patch)
                         || !patch.subresource().equals("status")) {
-                    throw refused(request, "node \"" + node + "\" can only patch the status of claims");
+                    throw refused(request, "node \"" + node + "\" can only patch the status of this type");
                 }
                 checkStatusOnly(patch, node, body(node, patch));
                 yield request;

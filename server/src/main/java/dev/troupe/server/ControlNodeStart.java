@@ -10,6 +10,7 @@ import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.Backups;
+import dev.troupe.backup.VolumeArchives;
 import dev.troupe.certificates.rotation.CaRotationAgent;
 import dev.troupe.certificates.rotation.ControlCaRotation;
 import dev.troupe.cluster.bootstrap.DefaultObjects;
@@ -259,7 +260,7 @@ final class ControlNodeStart {
         ObjectClient objects =
                 layer.componentAuthorizer().checkAs(UserInfo.node(node.name()), context.objects(), context.events());
         NodeAgentHandle agent = StartStep.run(() ->
-                runtime.startAgent(system, objects, context.feed(), context.events(), layer.lease(), context.clock()));
+                runtime.startAgent(system, endpoint, VolumeArchives.of(backups, clock), objects, context.feed(), context.events(), layer.lease(), context.clock()));
         return new LocalNode(runtime, endpoint, agent);
     }
 

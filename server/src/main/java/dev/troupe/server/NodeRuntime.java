@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.backup.BackupSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.AgentAccess;
 import dev.troupe.node.NodeAgent;
@@ -28,6 +29,7 @@ import dev.troupe.node.upgrade.NodeUpgrades;
 import dev.troupe.node.upgrade.SystemdInstaller;
 import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.node.userns.UserNamespaces;
+import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.KeepTimes;
@@ -43,6 +45,7 @@ import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeManager;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.server.jvm.MailboxMetrics;
 import dev.troupe.server.network.NetworkContext;
 import dev.troupe.server.network.PodNetworking;
@@ -80,6 +83,7 @@ final class NodeRuntime {
     private static final String SIZE_LIMIT = "annotations." + ConfigUtil.quoteString(SizeLimit.KEY);
 
     private static final String NETWORK = "annotations." + ConfigUtil.quoteString(NetworkChange.ANNOTATION);
+    private static final String ARCHIVE = "troupe.node.annotations." + ConfigUtil.quoteString(VolumeArchive.ANNOTATION);
     private static final String FORK = "troupe.fork";
 
     private final NodeConfig node;
@@ -91,7 +95,7 @@ final class NodeRuntime {
     private final UsageMeter meter;
     private final StaticPods statics;
     private final NodeDamage damage;
-    private final boolean isOfFork;
+    private final Config config;
     private final Executor blocking = Executors.newVirtualThreadPerTaskExecutor();
 
     private NodeRuntime(
@@ -113,7 +117,7 @@ final class NodeRuntime {
         this.statics = new StaticPods(
                 settings.name(), settings.staticPodPath(), settings.paths().state());
         this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);
-        this.isOfFork = config.getBoolean(FORK);
+        this.config = config;
     }
 
     /** As {@link #start}. The Node also tells the other control nodes how long this one keeps deleted content. */
@@ -124,7 +128,11 @@ final class NodeRuntime {
                         KeepTimes.VOLUMES_ANNOTATION,
                                 config.getDuration(KeepTimes.VOLUMES).toSeconds()))
                 .atPath("troupe.node.annotations");
-        return start(node, times.withFallback(config), ranges);
+        String hasArchive = Boolean.toString(BackupSettings.from(config).place().isPresent());
+        return start(
+                node,
+                times.withValue(ARCHIVE, ConfigValueFactory.fromAnyRef(hasArchive)).withFallback(config),
+                ranges);
     }
 
     /** Creates the pod network and starts the container runtime, or adopts the running one. Blocks. */
@@ -180,6 +188,8 @@ final class NodeRuntime {
     /** Starts the agent, and the overlay to other nodes. */
     NodeAgentHandle startAgent(
             ActorSystem<?> system,
+            KubeletServer endpoint,
+            Optional<VolumeArchive> archive,
             ObjectClient api,
             ChangeFeed cluster,
             EventRecorder events,
@@ -193,7 +203,7 @@ final class NodeRuntime {
         DynamicResources claims =
                 new DynamicResources(node.name(), settings.paths().state(), objects, feed, clock, blocking);
         Devices devices = new Devices(node, settings, feed, events, clock, blocking);
-        VolumeManager volumes = isOfFork
+        VolumeManager volumes = config.getBoolean(FORK)
                 ? new SimulatedVolumes(settings.paths().state())
                 : Volumes.start(
                         system,
@@ -202,10 +212,8 @@ final class NodeRuntime {
                         imageVolumes,
                         claims,
                         devices,
-                        objects,
-                        feed,
-                        events,
-                        clock,
+                        new VolumeCopySetup(config, runtime, endpoint.volumes(), archive),
+                        new Controller.Context(objects, feed, events, clock),
                         blocking);
         CompletableFuture<Long> ready = new CompletableFuture<>();
         ActorRef<NodeAgentSupervisor.Command> agent = system.systemActorOf(

@@ -9,7 +9,7 @@ import dev.troupe.node.csi.PluginRegistry;
 import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.node.plan.config.PodPaths;
-import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
@@ -19,6 +19,7 @@ import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.storage.NodeVolumes;
 import dev.troupe.storage.VolumeLookup;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.csi.CsiVolumes;
 import dev.troupe.storage.port.HostStorage;
 import dev.troupe.storage.port.Mounts;
@@ -69,13 +70,14 @@ final class Volumes {
             ImageMounts images,
             DynamicResources claims,
             Devices devices,
-            ObjectClient objects,
-            ChangeFeed feed,
-            EventRecorder events,
-            InstantSource clock,
+            VolumeCopySetup copies,
+            Controller.Context api,
             Executor blocking) {
+        ObjectClient objects = api.objects();
+        ChangeFeed feed = api.feed();
+        InstantSource clock = api.clock();
         Path state = folders.state();
-        VolumeLookup lookup = new VolumeLookup(objects, feed, events, clock, () -> allocatable(node, feed));
+        VolumeLookup lookup = new VolumeLookup(objects, feed, api.events(), clock, () -> allocatable(node, feed));
         HostStorage host = LinuxStorage.create();
         Executor threads = threads();
         KubeletPaths paths =
@@ -94,7 +96,9 @@ final class Volumes {
             });
         }
         CsiVolumes csi = new CsiVolumes(node.name(), paths, drivers, lookup, host.mounts());
-        NodeVolumes volumes = new NodeVolumes(state, host, images, csi, lookup, threads);
+        CopyPool pool = copies.pool(state, host.mounts());
+        NodeVolumes volumes = new NodeVolumes(state, host, pool, images, csi, lookup, threads);
+        copies.start(system, node.name(), state, pool, volumes, api, threads);
         every(system, UPKEEP, threads, volumes::lookAfterVolumes);
         return volumes;
     }

@@ -23,6 +23,7 @@ import dev.troupe.server.settings.FollowedNetwork;
 import dev.troupe.server.settings.NodeConfig;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -105,7 +106,7 @@ public final class WorkerServer {
         new CaRotationAgent(node.name(), part, feed, control.objects(), clock).start(system.getWhenTerminated());
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
         NodeAgentHandle agent = StartStep.run(() ->
-                nodeRuntime.startAgent(system, new CountingClient(control.objects()), feed, events, lease, clock));
+                nodeRuntime.startAgent(system, endpoint, Optional.empty(), new CountingClient(control.objects()), feed, events, lease, clock));
         LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
         ReadyFile.writeWhenReady(node, feed, agent);
         return new WorkerServer(system);

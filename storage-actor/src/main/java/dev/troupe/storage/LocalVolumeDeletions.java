@@ -80,6 +80,18 @@ final class LocalVolumeDeletions {
         }
     }
 
+    /** The volume's PersistentVolume names another node. Returns whether the content is listed for the first time. */
+    boolean isElsewhere(String name) throws IOException {
+        if (VolumeDeletion.of(node, name).orElse(null) == VolumeDeletion.REQUESTED) {
+            store.delete(name);
+            LOG.info("deleted the content that volume {} has left on this node", name);
+            return false;
+        }
+        store.close(name);
+        OrphanedVolume orphan = new OrphanedVolume(name, store.content(name).toString());
+        return orphans.size() < MOST_LISTED && orphans.add(orphan) && !listed.contains(orphan);
+    }
+
     private boolean mayDelete(String name) throws IOException {
         VolumeDeletion reason = VolumeDeletion.of(node, name).orElse(null);
         return reason == VolumeDeletion.REQUESTED

@@ -26,12 +26,26 @@ public record LocalVolumeFiles(Path state) {
         return state.resolve("volume-policies");
     }
 
-    /** All that a node needs to find its volumes again. */
-    public List<Path> roots() {
-        return List.of(folders(), images(), policies());
+    /** The pool, and the record of the copies that the node has installed. */
+    public Path copies() {
+        return state.resolve("volume-copies");
     }
 
-    /** The files and folders that hold data. Each has the name of its PersistentVolume. */
+    public Path poolFile() {
+        return copies().resolve("pool.img");
+    }
+
+    /** Copies that become volumes outside the pool, and those that an administrator imports. */
+    public Path arrivals() {
+        return state.resolve("volume-arrivals");
+    }
+
+    /** All that a node needs to find its volumes again. */
+    public List<Path> roots() {
+        return List.of(folders(), images(), policies(), copies(), arrivals());
+    }
+
+    /** The files and folders that hold data. Volumes have the name of their PersistentVolume. */
     public List<Path> contents() throws IOException {
         List<Path> contents = new ArrayList<>(entries(images()));
         List<Path> mounted =
@@ -41,6 +55,10 @@ public record LocalVolumeFiles(Path state) {
                 contents.add(folder);
             }
         }
+        if (Files.exists(poolFile()) || !entries(copies().resolve("pool/copies")).isEmpty()) {
+            contents.add(copies());
+        }
+        contents.addAll(entries(arrivals()));
         return contents;
     }
 

@@ -4,6 +4,7 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.plan.ImageSize;
 import dev.troupe.storage.plan.VolumeSpec;
 import dev.troupe.storage.port.HostStorage;
@@ -14,7 +15,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,23 +31,33 @@ final class LocalVolumeStore {
     static final String DELETE = "Delete";
 
     private static final int EVERYBODY = 0777;
-    private static final List<String> IMAGE_ENDINGS = List.of("", ".new", ".grows", ".grows.partial");
 
     private final VolumeUsers users;
     private final Path folders;
-    private final Path images;
+    private final Path imageFolder;
+    private final ImageFiles images;
+    private final CopyPool pool;
     private final Path policies;
     private final Mounts mounts;
     private final VolumeImages files;
     private final VolumeGrowth growth;
-    private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+    private final Map<String, Lock> locks = new ConcurrentHashMap<>();
+
+    /** @param users how many hold it or wait for it */
+    private record Lock(ReentrantLock lock, int users) {
+        Lock plus(int more) {
+            return new Lock(lock, users + more);
+        }
+    }
 
     /** @param state the agent's state folder */
-    LocalVolumeStore(Path state, HostStorage host, VolumeUsers users, InstantSource clock) {
+    LocalVolumeStore(Path state, HostStorage host, CopyPool pool, VolumeUsers users, InstantSource clock) {
         this.users = users;
         LocalVolumeFiles places = new LocalVolumeFiles(state);
         this.folders = places.folders();
-        this.images = places.images();
+        this.imageFolder = places.images();
+        this.images = new ImageFiles(imageFolder, pool);
+        this.pool = pool;
         this.policies = places.policies();
         this.mounts = host.mounts();
         this.files = host.images();
@@ -55,15 +65,26 @@ final class LocalVolumeStore {
     }
 
     /** A volume that only this thread changes. */
-    private interface Held extends AutoCloseable {
+    interface Held extends AutoCloseable {
         @Override
         void close();
     }
 
-    private Held hold(String volume) {
-        ReentrantLock lock = locks.computeIfAbsent(volume, _ -> new ReentrantLock());
-        lock.lock();
-        return lock::unlock;
+    ImageFiles images() {
+        return images;
+    }
+
+    CopyPool pool() {
+        return pool;
+    }
+
+    Held hold(String volume) {
+        Lock held = locks.compute(volume, (_, known) -> known == null ? new Lock(new ReentrantLock(), 1) : known.plus(1));
+        held.lock().lock();
+        return () -> {
+            held.lock().unlock();
+            locks.computeIfPresent(volume, (_, known) -> known.users() == 1 ? null : known.plus(-1));
+        };
     }
 
     /**
@@ -73,13 +94,16 @@ final class LocalVolumeStore {
     record Opened(Path path, boolean wasTooSmall) {}
 
     /** Whether the disk has the volume. A mount point alone does not count. */
-    boolean exists(VolumeSpec.LocalVolume volume) {
-        return Files.exists(place(volume));
+    boolean exists(VolumeSpec.LocalVolume volume) throws IOException {
+        return hasFile(volume) ? Files.isRegularFile(place(volume)) : Files.exists(place(volume));
     }
 
-    private Path place(VolumeSpec.LocalVolume volume) {
-        return (volume.isBlock() || volume.limit() == SizeLimit.FILE_SYSTEM ? images : folders)
-                .resolve(volume.volume());
+    private static boolean hasFile(VolumeSpec.LocalVolume volume) {
+        return volume.isBlock() || volume.limit() == SizeLimit.FILE_SYSTEM;
+    }
+
+    private Path place(VolumeSpec.LocalVolume volume) throws IOException {
+        return hasFile(volume) ? images.find(volume.volume()) : folders.resolve(volume.volume());
     }
 
     /** For a volume that was used before: on an empty one, a database would begin anew behind its old Service. */
@@ -97,7 +121,7 @@ final class LocalVolumeStore {
         String name = volume.volume();
         try (Held _ = hold(name)) {
             setPolicy(name, volume.policy());
-            Path image = images.resolve(name);
+            Path image = hasFile(volume) ? image(volume) : folders.resolve(name);
             if (volume.isBlock()) {
                 if (!Files.exists(image)) {
                     createImage(image, volume);
@@ -111,11 +135,21 @@ final class LocalVolumeStore {
         }
     }
 
+    private Path image(VolumeSpec.LocalVolume volume) throws IOException {
+        String name = volume.volume();
+        if (!exists(volume)) {
+            return images.forNew(name, volume.wantsPool());
+        }
+        if (volume.wantsPool() && files.device(images.find(name)).isEmpty()) {
+            images.adopt(name);
+        }
+        return images.find(name);
+    }
+
     private void createImage(Path file, VolumeSpec.LocalVolume volume) throws IOException {
-        DurableFiles.createDirectories(images);
         files.resize(
                 file,
-                ImageSize.ofNew(volume.sizeBytes(), Files.getFileStore(images).getTotalSpace()));
+                ImageSize.ofNew(volume.sizeBytes(), Files.getFileStore(imageFolder).getTotalSpace()));
     }
 
     /** As {@link #open}, for a device of the node. An empty one gets a file system. */
@@ -203,7 +237,7 @@ final class LocalVolumeStore {
             if (volume.isBlock()
                     || (volume.limit() == SizeLimit.FILE_SYSTEM
                             && mounts.below(folder).contains(folder))) {
-                growth.inUse(images.resolve(name), volume);
+                growth.inUse(images.find(name), volume);
                 return true;
             }
             return false;
@@ -243,8 +277,8 @@ final class LocalVolumeStore {
         Path folder = folders.resolve(name);
         if (mounts.below(folder).contains(folder)) {
             mounts.unmount(folder);
-        } else if (Files.exists(images.resolve(name))) {
-            files.detach(images.resolve(name));
+        } else if (Files.isRegularFile(images.find(name))) {
+            files.detach(images.find(name));
         }
     }
 
@@ -256,13 +290,11 @@ final class LocalVolumeStore {
             if (Files.isDirectory(folder)) {
                 FileTrees.delete(folder);
             }
-            growth.forget(images.resolve(name));
-            for (String ending : IMAGE_ENDINGS) {
-                Files.deleteIfExists(images.resolve(name + ending));
-            }
+            FileTrees.delete(folders.resolve(name + ".new"));
+            growth.forget(images.find(name));
+            images.delete(name);
             Files.deleteIfExists(policies.resolve(name));
         }
-        locks.remove(name);
     }
 
     /**
@@ -283,23 +315,18 @@ final class LocalVolumeStore {
             }
             Files.deleteIfExists(policies.resolve(name));
         }
-        locks.remove(name);
         return true;
     }
 
     /** The file or folder that holds a volume's content. */
-    Path content(String name) {
-        return IMAGE_ENDINGS.stream()
-                .map(ending -> images.resolve(name + ending))
-                .filter(Files::exists)
-                .findFirst()
-                .orElse(folders.resolve(name));
+    Path content(String name) throws IOException {
+        return images.any(name).orElse(folders.resolve(name));
     }
 
     /** The names of all volumes on this node. */
     Set<String> present() throws IOException {
         Set<String> names = new TreeSet<>();
-        for (Path parent : new Path[] {folders, images}) {
+        for (Path parent : new Path[] {folders, imageFolder}) {
             if (Files.isDirectory(parent)) {
                 try (Stream<Path> files = Files.list(parent)) {
                     files.map(file -> file.getFileName().toString().replaceFirst("\\.(new|grows|grows\\.partial)$", ""))

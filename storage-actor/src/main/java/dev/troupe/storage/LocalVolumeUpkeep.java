@@ -6,10 +6,14 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.plan.ClaimResize;
 import dev.troupe.storage.plan.PersistentVolumeSource;
+import dev.troupe.storage.plan.VolumeHolder;
 import dev.troupe.storage.plan.VolumeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,10 +66,11 @@ final class LocalVolumeUpkeep {
     void run() {
         JsonNode own = objects.nodeInView(node);
         LocalVolumeDeletions deletions = new LocalVolumeDeletions(store, own);
+        Set<String> copied = copied();
         try {
             Set<String> unrecorded = new HashSet<>();
             for (String name : store.present()) {
-                compare(name, deletions, unrecorded);
+                compare(name, own, copied.contains(name), deletions, unrecorded);
             }
             ObjectNode annotations = deletions.annotations().setAll(reports(own, unrecorded));
             if (!annotations.isEmpty() && !own.isMissingNode()) {
@@ -77,6 +82,40 @@ final class LocalVolumeUpkeep {
             used.stream().filter(name -> !otherTypes.contains(name)).forEach(this::followDevice);
         } catch (IOException | UncheckedIOException | CompletionException e) {
             LOG.warn("cannot list the volumes of this node: {}", Failures.text(e));
+        }
+    }
+
+    /** The volumes that arrive at this node or leave it, and those whose snapshot or clone is not complete. */
+    private Set<String> copied() {
+        Set<String> names = new HashSet<>();
+        for (StoredObject object : objects.copies(node)) {
+            VolumeCopy copy = new VolumeCopy(object.view());
+            VolumeCopy.Purpose purpose = copy.purpose();
+            if (purpose == VolumeCopy.Purpose.FORMER || copy.install() != VolumeCopy.Install.NOT_YET) {
+                names.add(copy.volume());
+            }
+            if ((purpose == VolumeCopy.Purpose.SNAPSHOT || purpose == VolumeCopy.Purpose.NEW)
+                    && copy.contentTime().isEmpty()
+                    && !copy.isToBeDiscarded()) {
+                names.add(copy.sourceVolume());
+            }
+        }
+        return names;
+    }
+
+    /** Records that a pod uses a volume. A closed local volume takes no further pod; see {@link VolumeContents#requireClosed}. */
+    void admit(VolumeSpec.Claimed volume, String podUid) throws IOException {
+        if (!(volume.source() instanceof VolumeSpec.LocalVolume) || users.has(podUid, volume.volume())) {
+            users.add(volume, podUid);
+            return;
+        }
+        try (LocalVolumeStore.Held _ = store.hold(volume.volume())) {
+            JsonNode current = objects.volume(volume.volume());
+            String holder = current == null ? node : VolumeHolder.of(current).orElse(node);
+            if (!holder.equals(node)) {
+                throw new IOException("the volume is being moved or restored. See kubectl get volumeoperations");
+            }
+            users.add(volume, podUid);
         }
     }
 
@@ -94,13 +133,20 @@ final class LocalVolumeUpkeep {
     }
 
     /** @param unrecorded receives the name if the volume exists here, and its PersistentVolume does not say so */
-    private void compare(String name, LocalVolumeDeletions deletions, Set<String> unrecorded) {
+    private void compare(String name, JsonNode own, boolean isCopied, LocalVolumeDeletions deletions, Set<String> unrecorded) {
         try {
             JsonNode volume = objects.volume(name);
-            if (volume == null) {
+            if (volume == null && isCopied) {
+                deletions.postpone(name);
+            } else if (volume == null) {
                 deletions.isMissing(name);
                 sizes.remove(name);
                 told.remove(name);
+            } else if (!isCopied && isLeftBehind(name, volume, own)) {
+                if (deletions.isElsewhere(name)) {
+                    objects.warn(node, "VolumeLeftBehind", "The volume " + name + " belongs to another node now. The"
+                            + " content on this node stays, and may have newer data. See troupe volume orphans");
+                }
             } else if (PersistentVolumeSource.find(name, volume) instanceof VolumeSpec.LocalVolume local) {
                 if (store.exists(local)
                         && !VolumeContent.of(volume).equals(VolumeContent.CREATED)
@@ -115,6 +161,16 @@ final class LocalVolumeUpkeep {
             deletions.postpone(name);
             tellFailure(name, null, e);
         }
+    }
+
+    /** After a promotion, or a restoration of the cluster to the time before a move. */
+    private boolean isLeftBehind(String name, JsonNode volume, JsonNode own) throws IOException {
+        return VolumeHome.isLocal(volume)
+                && !own.isMissingNode()
+                && !VolumeHome.hostnames(volume).isEmpty()
+                && !VolumeHome.isOn(volume, own)
+                && !VolumeHome.isClosed(volume)
+                && !store.isUsed(name);
     }
 
     /** Opens a volume for a pod. Reports its growth at once, because the node may read the claim only while it has the pod. */

@@ -5,6 +5,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;
+import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.csi.CsiVolumes;
 import dev.troupe.storage.plan.VolumePlan;
 import dev.troupe.storage.plan.VolumeSpec;
@@ -53,6 +54,7 @@ public final class NodeVolumes implements VolumeManager {
     private final VolumeUsers users;
     private final LocalVolumeStore local;
     private final LocalVolumeUpkeep upkeep;
+    private final VolumeContents contents;
     private final CsiVolumes csi;
     private final VolumeLookup objects;
     private final Executor blocking;
@@ -67,19 +69,24 @@ public final class NodeVolumes implements VolumeManager {
      * @param blocking runs file operations. They may wait for a server that is gone, so it must not use virtual threads: these would wait too
      */
     public NodeVolumes(
-            Path state, HostStorage host, ImageMounts images, CsiVolumes csi, VolumeLookup objects, Executor blocking) {
+            Path state, HostStorage host, CopyPool pool, ImageMounts images, CsiVolumes csi, VolumeLookup objects, Executor blocking) {
         this.pods = state.resolve("pods");
         this.mounts = host.mounts();
         this.images = images;
         this.parts = new VolumeParts(pods, mounts);
         this.users = new VolumeUsers(pods);
-        this.local = new LocalVolumeStore(state, host, users, objects.clock());
+        this.local = new LocalVolumeStore(state, host, pool, users, objects.clock());
+        this.contents = new VolumeContents(local, users, host, objects, state);
         this.upkeep = new LocalVolumeUpkeep(local, users, objects, csi.node());
         this.csi = csi;
         this.objects = objects;
         this.blocking = blocking;
         this.tasks = new VolumeTasks(blocking, UPDATE_LIMIT);
         this.mounted = new MountedVolumes(mounts);
+    }
+
+    public VolumeContents contents() {
+        return contents;
     }
 
     @Override
@@ -177,7 +184,7 @@ public final class NodeVolumes implements VolumeManager {
             case VolumeSpec.Csi ofDriver -> csi.mount(ofDriver, pod, group);
             case VolumeSpec.LocalVolume volumeOfNode -> upkeep.open(volumeOfNode);
             case VolumeSpec.Claimed claimed -> {
-                users.add(claimed, pod.getMetadata().getUid());
+                upkeep.admit(claimed, pod.getMetadata().getUid());
                 mounted.addGroup(pod.getMetadata().getUid(), claimed.group());
                 if (claimed.wasUsed() && claimed.source() instanceof VolumeSpec.LocalVolume ofNode) {
                     local.requireContent(ofNode);

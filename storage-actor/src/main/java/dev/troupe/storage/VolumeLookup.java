@@ -13,6 +13,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -141,6 +143,17 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
                 Json.write(patch),
                 WriteOptions.internal("node-agent", clock.instant()));
         objects.write(write).toCompletableFuture().join();
+    }
+
+    /** The VolumeCopies that a node has to execute, in its view. */
+    public List<StoredObject> copies(String node) {
+        return feed.list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node)).objects();
+    }
+
+    /** Records a warning about a Node of the node's view. */
+    void warn(String node, String reason, String message) {
+        feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
+                .ifPresent(object -> events.record(object, "", "Warning", reason, message, "kubelet"));
     }
 
     /** A Node in the node's view; missing if it has none. */

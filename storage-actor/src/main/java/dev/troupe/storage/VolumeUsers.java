@@ -62,6 +62,18 @@ final class VolumeUsers {
         }
     }
 
+    boolean has(String podUid, String volume) {
+        return Files.exists(mark(podUid, volume));
+    }
+
+    /** The uids of the pods that use a volume. */
+    List<String> pods(String volume) throws IOException {
+        return LocalVolumeFiles.entries(pods).stream()
+                .map(pod -> pod.getFileName().toString())
+                .filter(uid -> has(uid, volume))
+                .toList();
+    }
+
     /** The volumes of all pods. */
     Set<String> volumes() throws IOException {
         Set<String> used = new TreeSet<>();

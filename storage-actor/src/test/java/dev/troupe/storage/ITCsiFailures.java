@@ -14,6 +14,7 @@ import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiVolume;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.csi.CsiVolumes;
 import dev.troupe.storage.plan.CsiVolumeSource;
 import dev.troupe.storage.plan.VolumeHolder;
@@ -130,7 +131,7 @@ class ITCsiFailures {
     private void restart() {
         VolumeLookup lookup = new VolumeLookup(cluster, cluster, EventRecorder.NONE, InstantSource.system(), Map::of);
         CsiVolumes csi = new CsiVolumes("n1", paths, _ -> driver, lookup, mounts, Duration.ZERO);
-        volumes = new NodeVolumes(folder, LinuxStorage.create(), new NoImageMounts(), csi, lookup, Runnable::run);
+        volumes = new NodeVolumes(folder, LinuxStorage.create(), new CopyPool(new LocalVolumeFiles(folder), LinuxStorage.create().mounts(), 0), new NoImageMounts(), csi, lookup, Runnable::run);
         Volumes.reportTo(cluster, volumes);
     }
 

@@ -10,6 +10,7 @@ import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.VolumeDeletion;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.csi.CsiVolumes;
 import dev.troupe.storage.port.HostStorage;
 import dev.troupe.testkit.InMemoryCluster;
@@ -77,8 +78,12 @@ final class Volumes {
     }
 
     static NodeVolumes of(Path state, HostStorage host, ImageMounts images, CsiDrivers drivers, VolumeLookup objects) {
+        return of("n1", state, host, new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0), images, drivers, objects);
+    }
+
+    static NodeVolumes of(String node, Path state, HostStorage host, CopyPool pool, ImageMounts images, CsiDrivers drivers, VolumeLookup objects) {
         KubeletPaths paths = new KubeletPaths(state.resolve("kubelet"), state.resolve("k"));
-        CsiVolumes csi = new CsiVolumes("n1", paths, drivers, objects, host.mounts());
-        return new NodeVolumes(state, host, images, csi, objects, Runnable::run);
+        CsiVolumes csi = new CsiVolumes(node, paths, drivers, objects, host.mounts());
+        return new NodeVolumes(state, host, pool, images, csi, objects, Runnable::run);
     }
 }

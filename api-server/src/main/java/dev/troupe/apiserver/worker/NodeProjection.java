@@ -11,7 +11,7 @@ import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 
 /**
- * The fields of other Nodes that workers may see: their addresses and pod subnets. Their conditions, taints, images and owners are
+ * The fields of other Nodes that workers may see: their addresses, ports and pod subnets. Their conditions, taints, images and owners are
  * confidential, except whether a control node can relay encrypted packets. The order of the fields is fixed, so that all control nodes
  * produce the same text.
  */
@@ -47,7 +47,7 @@ final class NodeProjection {
         });
         copy(full.path("spec"), SPEC, tree.putObject("spec"));
         ObjectNode status = tree.putObject("status");
-        copy(full.path("status"), List.of("addresses"), status);
+        copy(full.path("status"), List.of("addresses", "daemonEndpoints"), status);
         if (metadata.path("labels").has(NodeKeys.CONTROL_LABEL) && annotations.has(EncryptionKeys.PUBLIC_KEY)) {
             ArrayNode conditions = status.putArray("conditions");
             OF_RELAYS.stream()

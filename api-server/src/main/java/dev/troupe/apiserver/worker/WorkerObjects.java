@@ -48,7 +48,7 @@ final class WorkerObjects {
     private final Map<ResourceKey, Change> changedSlices = new LinkedHashMap<>();
     private long bgpChanges;
 
-    /** @param ownChanged gets the name of a node whose Node, pod or ResourceSlice has changed */
+    /** @param ownChanged gets the name of a node whose Node, pod, ResourceSlice or VolumeCopy has changed */
     WorkerObjects(ChangeFeed feed, Consumer<String> ownChanged) {
         this.feed = feed;
         this.ownChanged = ownChanged;
@@ -62,7 +62,7 @@ final class WorkerObjects {
         WHOLE.forEach(resource -> filters.add(FeedFilter.of(resource)));
         filters.add(FeedFilter.of(Resources.NAMESPACES));
         filters.add(FeedFilter.of(Resources.NODES));
-        for (String resource : List.of(Resources.RESOURCE_SLICES, Resources.PODS)) {
+        for (String resource : List.of(Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES, Resources.PODS)) {
             filters.add(FeedFilter.of(resource)
                     .matching(object -> !object.header().nodeName().isEmpty()));
         }
@@ -84,7 +84,7 @@ final class WorkerObjects {
                 changedSlices.put(key, change);
                 return true;
             }
-            case Resources.RESOURCE_SLICES -> bound(change);
+            case Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES -> bound(change);
             case Resources.PODS -> {
                 bound(change);
                 if (gone) {
@@ -172,7 +172,7 @@ final class WorkerObjects {
         references.update();
     }
 
-    /** The Node, pods and ResourceSlices of a node. */
+    /** The Node, pods, ResourceSlices and VolumeCopies of a node. */
     Map<ResourceKey, StoredObject> of(String node) {
         return byNode.getOrDefault(node, Map.of());
     }

@@ -15,6 +15,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.pod.PodObjectReferences;
 import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public final class NodeAuthorizer {
             case Resources.PERSISTENT_VOLUMES -> aboutVolumes(node, info);
             case Resources.RESOURCE_CLAIMS -> new NodeDevices(feed).aboutClaims(node, info);
             case Resources.RESOURCE_SLICES -> new NodeDevices(feed).aboutSlices(node, info, query);
+            case Resources.VOLUME_COPIES -> aboutCopy(node, info);
             case Resources.LEASES -> aboutLeases(node, info);
             case Resources.CSI_NODES ->
                 allowedIf(
@@ -159,6 +161,20 @@ public final class NodeAuthorizer {
         }
         Optional<StoredObject> volume = feed.find(ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, info.name()));
         return allowedIf(volume.isEmpty() || isForNode(volume.get().tree().path("spec"), node), unrelated(node));
+    }
+
+    /** A node reports on its own copies of volumes, and reads those for which it is the source. */
+    private Optional<String> aboutCopy(String node, RequestInfo info) {
+        boolean reads = info.verb().equals("get") && info.subresource().isEmpty();
+        if (!reads && !(info.verb().equals("patch") && info.subresource().equals("status"))) {
+            return Optional.of("can only get individual resources of this type, and patch their status");
+        }
+        return allowedIf(
+                feed.find(VolumeCopy.key(info.name()))
+                        .map(object -> new VolumeCopy(object.view()))
+                        .filter(copy -> copy.node().equals(node) || (reads && copy.sourceNode().equals(node)))
+                        .isPresent(),
+                unrelated(node));
     }
 
     private Optional<String> aboutAttachment(String node, RequestInfo info) {

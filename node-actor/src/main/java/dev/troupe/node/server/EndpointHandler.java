@@ -15,6 +15,7 @@ import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeFault;
 import dev.troupe.protocol.node.NodePaths;
+import dev.troupe.protocol.volume.copy.VolumeExchange;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -47,6 +48,7 @@ final class EndpointHandler {
     private final ImageUpload images;
     private final Optional<ChaosRequests> chaos;
     private final UpgradeRoutes upgrades;
+    private final VolumeTraffic volumes;
     private final ChangeFeed feed;
     private final InstantSource clock;
     private volatile @Nullable Consumer<String> moves;
@@ -59,6 +61,7 @@ final class EndpointHandler {
             ImageUpload images,
             Optional<ChaosRequests> chaos,
             UpgradeRoutes upgrades,
+            VolumeTraffic volumes,
             ChangeFeed feed,
             InstantSource clock) {
         this.auth = auth;
@@ -67,8 +70,13 @@ final class EndpointHandler {
         this.images = images;
         this.chaos = chaos;
         this.upgrades = upgrades;
+        this.volumes = volumes;
         this.feed = feed;
         this.clock = clock;
+    }
+
+    VolumeTraffic volumes() {
+        return volumes;
     }
 
     void whenControlNodeMoves(Consumer<String> listener) {
@@ -86,6 +94,10 @@ final class EndpointHandler {
         request.pause();
         safely(requestContext, () -> {
             String path = request.path() == null ? "" : request.path();
+            if (path.startsWith(VolumeExchange.PATH)) {
+                volumes.handle(auth.node(request), path.substring(VolumeExchange.PATH.length()), requestContext);
+                return;
+            }
             // Rights and routes are chosen by the same decoded segments.
             List<String> parts = PathParts.split(path);
             auth.check(request, parts.isEmpty() ? "" : parts.getFirst())

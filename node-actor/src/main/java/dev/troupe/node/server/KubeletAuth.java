@@ -2,6 +2,7 @@ package dev.troupe.node.server;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.authentication.Authenticator;
+import dev.troupe.authorization.NodeAuthorizer;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.object.UserInfo;
@@ -83,6 +84,18 @@ final class KubeletAuth {
         if (request.headers().contains("X-Forwarded-For")) {
             throw forbidden("Forbidden: this path is for control nodes, and cannot be used through the API");
         }
+    }
+
+    /**
+     * The name of the node that calls in its own name.
+     *
+     * @throws ApiException 403 for all others
+     */
+    String node(HttpServerRequest request) {
+        requireDirect(request);
+        return certified(request)
+                .flatMap(NodeAuthorizer::node)
+                .orElseThrow(() -> forbidden("Forbidden: this path needs the certificate of a node"));
     }
 
     private Optional<UserInfo> certified(HttpServerRequest request) {

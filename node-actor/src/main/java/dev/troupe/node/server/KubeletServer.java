@@ -89,6 +89,7 @@ public final class KubeletServer {
                 new ImageUpload(vertx, images),
                 damage.map(node -> new ChaosRequests(vertx, node)),
                 new UpgradeRoutes(vertx, upgrades),
+                new VolumeTraffic(vertx, link, feed, clock),
                 feed,
                 clock);
         HttpServer server = vertx.createHttpServer(options)
@@ -124,6 +125,10 @@ public final class KubeletServer {
                 .setTcpNoDelay(true)
                 .setMaxInitialLineLength(MAX_HEAD_BYTES)
                 .setMaxHeaderSize(MAX_HEAD_BYTES);
+    }
+
+    public VolumeTraffic volumes() {
+        return handler.volumes();
     }
 
     /** The port on which it listens. */

@@ -19,6 +19,7 @@ public final class LinuxStorage {
      */
     public static void release(Path folder) throws IOException {
         LinuxMounts mounts = new LinuxMounts();
+        LoopImages.detachBelow(folder); // once the pool is unmounted, the files in it have no path
         for (Path mount : mounts.below(folder)) {
             if (!mount.equals(folder)) {
                 mounts.unmount(mount);

@@ -6,6 +6,7 @@ import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.volume.PodClaims;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import io.fabric8.kubernetes.api.model.Pod;
 
 /**
@@ -66,6 +67,10 @@ final class ClaimedVolume {
         String uid = Json.text(volume.at("/spec/claimRef"), "uid");
         if (uid.isEmpty() || !uid.equals(metadata.uid())) {
             throw refusal(claimName, "persistentvolume \"" + volumeName + "\" is not bound to this claim");
+        }
+        String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
+        if (VolumeHome.isLocal(volume) && !holder.isEmpty() && !holder.equals(pod.getSpec().getNodeName())) {
+            throw refusal(claimName, "persistentvolume \"" + volumeName + "\" has moved to the node " + holder);
         }
         checkUse(PersistentVolumeSource.isBlock(volume));
         boolean onePod = Json.texts(volume.at("/spec/accessModes")).contains(ONE_POD);

@@ -7,6 +7,7 @@ import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import io.fabric8.kubernetes.api.model.NFSVolumeSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ public final class PersistentVolumeSource {
                     Json.text(spec, "persistentVolumeReclaimPolicy"),
                     SizeLimit.of(Json.text(spec.at("/csi/volumeAttributes"), SizeLimit.KEY)),
                     size == null ? 0 : size.value(),
-                    isBlock);
+                    isBlock,
+                    VolumeHome.wantsPool(volume));
         }
         if (spec.has("csi")) {
             return CsiVolumeSource.persistent(name, volume, isReadOnly);

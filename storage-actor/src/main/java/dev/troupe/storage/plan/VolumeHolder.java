@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.util.Optional;
 
 /**
@@ -11,7 +12,7 @@ import java.util.Optional;
  * nodes read it before they mount (ADR 32).
  */
 public final class VolumeHolder {
-    public static final String ANNOTATION = "troupe.dev/holder";
+    public static final String ANNOTATION = VolumeHome.HOLDER;
 
     /** No node may begin to mount the volume. */
     public static final String NOBODY = "";

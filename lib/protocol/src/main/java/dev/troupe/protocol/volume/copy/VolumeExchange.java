@@ -1,0 +1,19 @@
+package dev.troupe.protocol.volume.copy;
+
+import java.util.concurrent.CompletionStage;
+
+/** The requests by which a node gets the content for its VolumeCopy from the source node. Both ends have this form. */
+public interface VolumeExchange {
+    /** On a node's endpoint. The name of the VolumeCopy follows. */
+    String PATH = "/troupe/volume-copies/";
+
+    int MAX_REQUEST_BYTES = 4096;
+
+    /**
+     * Does not block.
+     *
+     * @param node the other end, as its certificate names it
+     * @return fails with an {@link dev.troupe.api.ApiException} if the source refuses
+     */
+    CompletionStage<byte[]> call(String node, String copy, byte[] request);
+}

@@ -1,0 +1,165 @@
+package dev.troupe.storage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.port.HostStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The content of this node's local volumes, for those who copy or replace it. Every method may block. */
+public final class VolumeContents {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeContents.class);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final LocalVolumeStore store;
+    private final VolumeUsers users;
+    private final HostStorage host;
+    private final VolumeLookup objects;
+    private final Path folders;
+
+    VolumeContents(LocalVolumeStore store, VolumeUsers users, HostStorage host, VolumeLookup objects, Path state) {
+        this.store = store;
+        this.users = users;
+        this.host = host;
+        this.objects = objects;
+        this.folders = new LocalVolumeFiles(state).folders();
+    }
+
+    /** Until it is closed, no pod begins or ends to use the volume. */
+    public CopyPrograms.Hold hold(String volume) {
+        return store.hold(volume)::close;
+    }
+
+    /** The file or folder. */
+    public Optional<Path> find(String volume, VolumeForm form) throws IOException {
+        return form == VolumeForm.DIRECTORY
+                ? Optional.of(folders.resolve(volume)).filter(Files::isDirectory)
+                : Optional.of(store.images().find(volume)).filter(Files::isRegularFile);
+    }
+
+    public Path require(String volume, VolumeForm form) throws IOException {
+        return find(volume, form)
+                .orElseThrow(() -> new IOException(
+                        "the node has no content of the volume " + volume + ": no pod has used it yet, or it is lost"));
+    }
+
+    public boolean isPooled(String volume) throws IOException {
+        return store.images().isPooled(volume);
+    }
+
+    /** The mounted folder or the device through which pods write to the volume's file. */
+    public Optional<Path> inUseAt(String volume, VolumeForm form) throws IOException {
+        Path folder = folders.resolve(volume);
+        if (host.mounts().below(folder).contains(folder)) {
+            return Optional.of(folder);
+        }
+        Optional<Path> file = form == VolumeForm.DIRECTORY ? Optional.empty() : find(volume, form);
+        return file.isEmpty() ? file : host.images().device(file.get());
+    }
+
+    /** The uids of the pods that have the volume. */
+    public List<String> pods(String volume) throws IOException {
+        return users.pods(volume);
+    }
+
+    /**
+     * Call this with the volume held. A pod gets the volume only with the same lock, and only after it has read that the volume is
+     * open. So from now on nothing writes to it until it is opened again.
+     *
+     * @throws IOException if the volume is open or still in use
+     */
+    public void requireClosed(String volume, VolumeForm form) throws IOException {
+        JsonNode object = objects.volume(volume);
+        if (object == null || !VolumeHome.isClosed(object)) {
+            throw new IOException("the volume " + volume + " is not closed");
+        }
+        requireUnused(volume, form);
+    }
+
+    /** The kernel may write for some time after the unmount, until the device goes. */
+    private void requireUnused(String volume, VolumeForm form) throws IOException {
+        store.close(volume);
+        if (users.isUsed(volume) || inUseAt(volume, form).isPresent()) {
+            throw new IOException("waiting until no pod has the volume mounted");
+        }
+    }
+
+    /**
+     * Makes a copy of a file the volume's content. The volume must be closed, or have no PersistentVolume yet.
+     *
+     * @param file stays, and may become a second name of the volume's file
+     */
+    public void install(VolumeCopy copy, Path file) throws IOException {
+        String volume = copy.volume();
+        boolean isDirectory = copy.form() == VolumeForm.DIRECTORY;
+        try (CopyPrograms.Hold _ = hold(volume)) {
+            if (copy.purpose() != VolumeCopy.Purpose.NEW || objects.volume(volume) != null) {
+                requireClosed(volume, copy.form());
+            }
+            Path draft = isDirectory
+                    ? unpack(file, volume)
+                    : store.images().stage(file, volume, copy.isPooled() || isPooled(volume));
+            Path old = find(volume, copy.form()).orElse(null);
+            if (old != null && copy.purpose() != VolumeCopy.Purpose.REVERT && !Files.isSameFile(old, draft)) {
+                setAside(old, volume);
+            } else if (old != null && isDirectory) {
+                FileTrees.delete(old);
+            }
+            if (isDirectory) {
+                DurableFiles.move(draft, folders.resolve(volume));
+            } else {
+                store.images().rename(draft, volume);
+            }
+        }
+    }
+
+    private Path unpack(Path archive, String volume) throws IOException {
+        Path draft = folders.resolve(volume + ".new");
+        FileTrees.delete(draft);
+        store.pool().requireRoom(Files.size(archive));
+        DurableFiles.createDirectories(folders);
+        CopyPrograms.unpack(archive, draft);
+        return draft;
+    }
+
+    /** No PersistentVolume has the new name, so the node lists the content as an orphan. */
+    private void setAside(Path content, String volume) throws IOException {
+        String name = volume + "-" + TIME.format(objects.clock().instant());
+        if (Files.isDirectory(content)) {
+            DurableFiles.move(content, folders.resolve(name));
+        } else {
+            store.images().rename(content, name);
+        }
+        LOG.warn("the earlier content of volume {} stays as {}. See troupe volume --help", volume, name);
+    }
+
+    /** Deletes the content unless the volume's PersistentVolume names this node. */
+    public void deleteIfElsewhere(VolumeCopy copy) throws IOException {
+        try (CopyPrograms.Hold _ = hold(copy.volume())) {
+            JsonNode volume = objects.volume(copy.volume());
+            JsonNode node = objects.node(copy.node());
+            boolean isDue = copy.purpose() == VolumeCopy.Purpose.NEW
+                    ? volume == null
+                    : volume != null && node != null && !VolumeHome.isOn(volume, node);
+            if (isDue) {
+                requireUnused(copy.volume(), copy.form());
+                store.delete(copy.volume());
+                LOG.info("deleted the content of volume {}, as {} asks", copy.volume(), copy.name());
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.troupe.storage.adapter;
+
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Programs;
+import dev.troupe.host.process.Subprocess;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** The programs that copy volumes. All block for as long as their work takes. */
+public final class CopyPrograms {
+    /** The shell also thaws if this process dies, because its input ends then. */
+    private static final String FREEZE =
+            "trap '' HUP INT TERM PIPE; fsfreeze -f \"$1\" || exit; echo frozen; read -r _; fsfreeze -u \"$1\"";
+
+    private static final List<String> TAR =
+            List.of("tar", "--sparse", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*");
+
+    /** The kernel's times of files are this coarse. */
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** Something that must be ended. */
+    public interface Hold extends AutoCloseable {
+        @Override
+        void close() throws IOException;
+    }
+
+    private CopyPrograms() {}
+
+    /**
+     * Makes a copy that shares the file's space. The kernel does that at one instant, also while others write.
+     *
+     * @return false if the two places do not allow it
+     */
+    public static boolean reflink(Path file, Path copy) throws IOException {
+        List<String> command = List.of("cp", "--reflink=always", file.toString(), copy.toString());
+        boolean isDone = Subprocess.run(command, "", LoopImages.NO_LIMIT).ok();
+        if (!isDone) {
+            Files.deleteIfExists(copy);
+        }
+        return isDone;
+    }
+
+    /** Writes what the kernel has cached of a mounted file system, or of a device. */
+    public static void flush(Path folderOrDevice) throws IOException {
+        LoopImages.runToEnd("sync", Files.isDirectory(folderOrDevice) ? "--file-system" : "--", folderOrDevice.toString());
+    }
+
+    /** Flushes a file system, and lets its writers wait. */
+    public static Hold freeze(Path folder) throws IOException {
+        Process shell = Programs.local("sh", "-c", FREEZE, "sh", folder.toString())
+                .redirectErrorStream(true)
+                .start();
+        BufferedReader output = shell.inputReader(StandardCharsets.UTF_8);
+        Hold thaw = () -> {
+            shell.getOutputStream().close();
+            try (output) {
+                String rest = output.readAllAsString();
+                if (shell.onExit().join().exitValue() != 0 && !rest.isBlank()) {
+                    throw new IOException("cannot thaw " + folder + ": " + rest.strip());
+                }
+            }
+        };
+        String said = output.readLine();
+        if (!"frozen".equals(said)) {
+            thaw.close();
+            throw new IOException("cannot freeze " + folder + ": " + said);
+        }
+        return thaw;
+    }
+
+    /** @throws IOException also if anything in the folder has changed meanwhile */
+    public static void pack(Path folder, Path archive) throws IOException {
+        Path start = archive.resolveSibling("start");
+        LockSupport.parkNanos(TICK_NANOS);
+        DurableFiles.write(start, DurableFiles.Access.PRIVATE, "");
+        LockSupport.parkNanos(TICK_NANOS);
+        Subprocess.Result packed = tar("--create", "--one-file-system", "--sort=name", "-f", archive.toString(), "-C", folder.toString(), ".");
+        List<String> find = List.of("find", folder.toString(), "-xdev", "-cnewer", start.toString(), "-print", "-quit");
+        Subprocess.Result changed = Subprocess.run(find, "", LoopImages.NO_LIMIT);
+        Files.delete(start);
+        if (!changed.said().isEmpty()) {
+            throw new IOException("the volume is a directory, which can be copied only while nothing writes to it");
+        }
+        require(packed);
+    }
+
+    /** Into a new folder, and durably. */
+    public static void unpack(Path archive, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        require(tar("--extract", "--preserve-permissions", "-f", archive.toString(), "-C", folder.toString()));
+        flush(folder);
+    }
+
+    private static Subprocess.Result tar(String... arguments) throws IOException {
+        return Subprocess.run(Stream.concat(TAR.stream(), Stream.of(arguments)).toList(), "", LoopImages.NO_LIMIT);
+    }
+
+    private static void require(Subprocess.Result tar) throws IOException {
+        if (!tar.ok()) {
+            throw new IOException("tar failed: " + tar.said().lines().findFirst().orElse("exit code " + tar.exitCode()));
+        }
+    }
+
+    /** The space that the content of a folder takes. */
+    public static long usedBytes(Path folder) throws IOException {
+        Subprocess.Result du = Subprocess.run(List.of("du", "-skx", folder.toString()), "", LoopImages.NO_LIMIT);
+        if (du.output().isBlank()) {
+            throw new IOException("du failed: " + du.said());
+        }
+        return 1024 * Long.parseLong(du.output().split("\\s", 2)[0]);
+    }
+
+    /** Creates an XFS file system with reflinks in a sparse file. A small log saves gigabytes on a large disk. */
+    public static void formatPool(Path file, long bytes) throws IOException {
+        new LoopImages().resize(file, bytes);
+        LoopImages.runToEnd("mkfs.xfs", "-q", "-f", "-m", "reflink=1", "-s", "size=4096", "-l", "size=64m", file.toString());
+    }
+
+    /** Direct input and output keeps the content out of a further cache. Not every disk allows it. */
+    public static void mountPool(Path file, Path folder) throws IOException {
+        LoopImages.runToEnd("mount", "-t", "xfs", "-o", "loop,discard,nodev,nosuid,noexec", file.toString(), folder.toString());
+        Optional<Path> device = new LoopImages().device(file);
+        if (device.isPresent()) {
+            Subprocess.run("losetup", "--direct-io=on", device.get().toString());
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package dev.troupe.storage.adapter;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An open file with holes, as a row of blocks. Beyond its end it reads as zeros. For one thread. */
+public final class SparseFile implements AutoCloseable {
+    public static final int BLOCK_BYTES = 64 * 1024;
+
+    private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+    private static final int O_RDWR = 2;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int SEEK_DATA = 3;
+    private static final int SEEK_HOLE = 4;
+    private static final int ENXIO = 6;
+    private static final int PUNCH_HOLE_KEEP_SIZE = 3;
+
+    /** From linux/fiemap.h. */
+    private static final long FS_IOC_FIEMAP = 0xC020660BL;
+
+    private static final int MAP_BYTES = 32;
+    private static final int EXTENT_BYTES = 56;
+    private static final int EXTENTS_AT_ONCE = 1024;
+    private static final int FLAG_SYNC = 1;
+    private static final int LAST = 1;
+    private static final int UNWRITTEN = 0x800;
+    private static final int SHARED = 0x2000;
+
+    private static final MethodHandle OPEN =
+            Libc.function("open", 2, FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+    private static final MethodHandle LSEEK =
+            Libc.function("lseek", 3, FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle FALLOCATE =
+            Libc.function("fallocate", 4, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
+    private static final MethodHandle IOCTL =
+            Libc.function("ioctl", 2, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS));
+
+    /** @param shift its address on the disk minus its offset in the file; null unless other files share it as it is */
+    private record Extent(long start, long end, @Nullable Long shift) {}
+
+    private final Path path;
+    private final RandomAccessFile file;
+    private final Descriptor descriptor;
+
+    private SparseFile(Path path, boolean isWritable) throws IOException {
+        this.path = path;
+        this.file = new RandomAccessFile(path.toFile(), isWritable ? "rw" : "r");
+        int flags = O_CLOEXEC | (isWritable ? O_RDWR : 0);
+        int number = Libc.call((arena, state) -> (int) OPEN.invokeExact(state, arena.allocateFrom(path.toString()), flags));
+        if (number < 0) {
+            file.close();
+        }
+        this.descriptor = new Descriptor(Libc.check(number, "open " + path));
+    }
+
+    public static SparseFile read(Path path) throws IOException {
+        return new SparseFile(path, false);
+    }
+
+    /** Creates the file if it is missing. */
+    public static SparseFile write(Path path) throws IOException {
+        return new SparseFile(path, true);
+    }
+
+    public static boolean isZero(byte[] block) {
+        return Arrays.equals(block, ZEROS);
+    }
+
+    public long length() throws IOException {
+        return file.length();
+    }
+
+    public void setLength(long bytes) throws IOException {
+        file.setLength(bytes);
+    }
+
+    public void get(int index, byte[] block) throws IOException {
+        file.seek((long) index * BLOCK_BYTES);
+        int filled = 0;
+        while (filled < BLOCK_BYTES) {
+            int count = file.read(block, filled, BLOCK_BYTES - filled);
+            if (count < 0) {
+                break;
+            }
+            filled += count;
+        }
+        Arrays.fill(block, filled, BLOCK_BYTES, (byte) 0);
+    }
+
+    /** Zeros become a hole if the file system allows that. The file's length stays. */
+    public void put(int index, byte[] block) throws IOException {
+        long start = (long) index * BLOCK_BYTES;
+        int fd = descriptor.number();
+        if (!isZero(block)
+                || Libc.call((_, state) -> (int)
+                                FALLOCATE.invokeExact(state, fd, PUNCH_HOLE_KEEP_SIZE, start, (long) BLOCK_BYTES))
+                        < 0) {
+            file.seek(start);
+            file.write(block, 0, Math.clamp(file.length() - start, 0, BLOCK_BYTES));
+        }
+    }
+
+    public void force() throws IOException {
+        file.getFD().sync();
+    }
+
+    /** The blocks that are no holes. */
+    public BitSet data() throws IOException {
+        BitSet blocks = new BitSet();
+        for (long start = seek(0, SEEK_DATA); start >= 0; ) {
+            long end = Math.max(seek(start, SEEK_HOLE), start + 1);
+            mark(blocks, start, end);
+            start = seek(end, SEEK_DATA);
+        }
+        return blocks;
+    }
+
+    /** Negative if nothing follows. */
+    private long seek(long from, int what) throws IOException {
+        long[] found = {-1};
+        int fd = descriptor.number();
+        int result = Libc.call((_, state) -> {
+            found[0] = (long) LSEEK.invokeExact(state, fd, from, what);
+            return found[0] < 0 ? -1 : 0;
+        });
+        if (result != -ENXIO) {
+            Libc.check(result, "seek in " + path);
+        }
+        return found[0];
+    }
+
+    /**
+     * The blocks that may differ between two files of one file system, which nobody writes. What they share through
+     * reflinks is equal, so this reads no content.
+     *
+     * @return empty if the file system does not tell where files lie
+     */
+    public Optional<BitSet> changedSince(SparseFile earlier) {
+        List<Extent> own = extents();
+        List<Extent> other = earlier.extents();
+        if (own == null || other == null) {
+            return Optional.empty();
+        }
+        BitSet blocks = new BitSet();
+        markUnshared(own, other, blocks);
+        markUnshared(other, own, blocks);
+        return Optional.of(blocks);
+    }
+
+    private static void markUnshared(List<Extent> extents, List<Extent> others, BitSet blocks) {
+        int first = 0;
+        for (Extent extent : extents) {
+            while (first < others.size() && others.get(first).end() <= extent.start()) {
+                first++;
+            }
+            long at = extent.start();
+            for (int i = first; i < others.size() && others.get(i).start() < extent.end(); i++) {
+                Extent other = others.get(i);
+                if (extent.shift() != null && extent.shift().equals(other.shift())) {
+                    mark(blocks, at, other.start());
+                    at = other.end();
+                }
+            }
+            mark(blocks, at, extent.end());
+        }
+    }
+
+    private static void mark(BitSet blocks, long start, long end) {
+        if (start < end) {
+            blocks.set(Math.toIntExact(start / BLOCK_BYTES), Math.toIntExact(Math.ceilDiv(end, BLOCK_BYTES)));
+        }
+    }
+
+    /** In the order of the file, without those that read as zeros. */
+    private @Nullable List<Extent> extents() {
+        List<Extent> extents = new ArrayList<>();
+        int fd = descriptor.number();
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment map = arena.allocate(MAP_BYTES + (long) EXTENTS_AT_ONCE * EXTENT_BYTES, Long.BYTES);
+            for (long next = 0; ; ) {
+                map.set(JAVA_LONG, 0, next);
+                map.set(JAVA_LONG, 8, Long.MAX_VALUE - next);
+                map.set(JAVA_INT, 16, FLAG_SYNC);
+                map.set(JAVA_INT, 24, EXTENTS_AT_ONCE);
+                if (Libc.call((_, state) -> (int) IOCTL.invokeExact(state, fd, FS_IOC_FIEMAP, map)) < 0) {
+                    return null;
+                }
+                int count = map.get(JAVA_INT, 20);
+                for (long at = MAP_BYTES; at < MAP_BYTES + (long) count * EXTENT_BYTES; at += EXTENT_BYTES) {
+                    long start = map.get(JAVA_LONG, at);
+                    int flags = map.get(JAVA_INT, at + 40) & ~LAST;
+                    next = start + map.get(JAVA_LONG, at + 16);
+                    if ((flags & UNWRITTEN) == 0) {
+                        extents.add(new Extent(start, next, flags == SHARED ? map.get(JAVA_LONG, at + 8) - start : null));
+                    }
+                }
+                if (count < EXTENTS_AT_ONCE) {
+                    return extents;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        descriptor.close();
+        file.close();
+    }
+}

@@ -1,0 +1,165 @@
+package dev.troupe.storage;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.volume.OrphanedVolume;
+import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeExchange;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.csi.CsiDrivers;
+import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.storage.copies.CopyPool;
+import dev.troupe.storage.copies.NodeCopies;
+import dev.troupe.storage.copies.PodCommands;
+import dev.troupe.storage.port.HostStorage;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
+import dev.troupe.testkit.RecordedEvents;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.api.Assertions;
+import org.awaitility.Awaitility;
+
+/** Nodes with real volumes in one JVM, and the volume {@code pv} on the first. Tests write the orders that controllers would. */
+final class CopyingNodes implements AutoCloseable {
+    static final ResourceKey VOLUME = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, "pv");
+
+    final ManualClock clock = new ManualClock();
+    final InMemoryCluster cluster = new InMemoryCluster(clock);
+    final RecordedEvents events = new RecordedEvents();
+    final AtomicLong sentBytes = new AtomicLong();
+
+    /** The network fails when it has carried so many bytes. */
+    long cutAfterBytes = Long.MAX_VALUE;
+
+    PodCommands.Containers containers = (_, _, _, _) -> CompletableFuture.completedFuture("");
+    Optional<VolumeArchive> archive = Optional.empty();
+
+    private final Path folder;
+    private final VolumeForm form;
+    private final Map<String, Machine> machines = new HashMap<>();
+
+    record Machine(NodeVolumes volumes, NodeCopies copies) {}
+
+    CopyingNodes(Path folder, VolumeForm form, boolean isPooled) {
+        this.folder = folder;
+        this.form = form;
+        for (String name : List.of("n1", "n2")) {
+            cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s"}}""".formatted(name)));
+            restart(name, 0);
+        }
+        Volumes.createBound(cluster, "data", """
+            {"apiVersion": "v1", "kind": "PersistentVolume",
+             "metadata": {"name": "pv", "annotations": {"local.troupe.dev/pool": "%s"}},
+             "spec": {"volumeMode": "%s", "persistentVolumeReclaimPolicy": "Delete", "capacity": {"storage": "64Mi"},
+              "csi": {"driver": "local.troupe.dev", "volumeHandle": "pv", "volumeAttributes": {"local.troupe.dev/size-limit": "%s"}},
+              "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+               {"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}]}}}}""".formatted(
+                        isPooled, form == VolumeForm.BLOCK ? "Block" : "Filesystem", form == VolumeForm.DIRECTORY ? "none" : "file-system"));
+    }
+
+    void restart(String name, int minFreePercent) {
+        Path state = folder.resolve(name);
+        HostStorage host = LinuxStorage.create();
+        LocalVolumeFiles places = new LocalVolumeFiles(state);
+        CopyPool pool = new CopyPool(places, host.mounts(), minFreePercent);
+        VolumeLookup lookup = new VolumeLookup(cluster, cluster, events, clock, Map::of);
+        NodeVolumes volumes = Volumes.of(name, state, host, pool, new NoImageMounts(), CsiDrivers.NONE, lookup);
+        VolumeExchange network = (peer, copy, request) -> sentBytes.get() > cutAfterBytes
+                ? CompletableFuture.failedFuture(new IOException("connection reset"))
+                : on(peer).copies().sender().call(name, copy, request).thenApply(answer -> {
+                    sentBytes.addAndGet(answer.length);
+                    return answer;
+                });
+        PodCommands commands = new PodCommands(name, cluster, containers);
+        NodeCopies.Parts parts = new NodeCopies.Parts(
+                name, places, pool, volumes.contents(), commands, network, archive, Long.MAX_VALUE, cluster, cluster, clock, Runnable::run);
+        machines.put(name, new Machine(volumes, new NodeCopies(parts)));
+    }
+
+    Machine on(String node) {
+        return Objects.requireNonNull(machines.get(node));
+    }
+
+    Path mount(String node, String pod) {
+        String use = form == VolumeForm.BLOCK ? "volumeDevices" : "volumeMounts";
+        Pod object = Json.as(Json.read("""
+            {"metadata": {"name": "%1$s", "namespace": "default", "uid": "%1$s"}, "spec": {"nodeName": "%2$s",
+             "containers": [{"name": "main", "%3$s": [{"name": "files"}]}],
+             "volumes": [{"name": "files", "persistentVolumeClaim": {"claimName": "data"}}]}}""".formatted(pod, node, use)), Pod.class);
+        return Objects.requireNonNull(on(node).volumes().mount(object).toCompletableFuture().join().get("files"));
+    }
+
+    void unmount(String node, String pod) {
+        on(node).volumes().unmount(pod).toCompletableFuture().join();
+    }
+
+    /** Creates an order with these further fields of its spec, and lets the node make one attempt. */
+    VolumeCopy order(String name, VolumeCopy.Purpose purpose, String node, String spec) {
+        ObjectNode draft = VolumeCopy.draft(name, purpose, node, "pv", "default/data", form);
+        Json.child(draft, "spec").setAll((ObjectNode) Json.read(spec.replace('\'', '"')));
+        cluster.create(draft);
+        return attempt(name);
+    }
+
+    VolumeCopy change(String name, String spec) {
+        cluster.edit(VolumeCopy.key(name), tree -> Json.child(tree, "spec").setAll((ObjectNode) Json.read(spec.replace('\'', '"'))));
+        return attempt(name);
+    }
+
+    VolumeCopy attempt(String name) {
+        clock.advance(Duration.ofMinutes(1));
+        on(copy(name).node()).copies().look();
+        return copy(name);
+    }
+
+    /** The kernel frees a device some time after its unmount. */
+    void awaitPhase(String name, VolumeCopy.Phase phase) {
+        Awaitility.await().pollInSameThread().untilAsserted(() -> Assertions.assertThat(attempt(name).phase())
+                .as(copy(name).message())
+                .isEqualTo(phase));
+    }
+
+    VolumeCopy copy(String name) {
+        return new VolumeCopy(cluster.find(VolumeCopy.key(name)).orElseThrow().tree());
+    }
+
+    void closeVolume() {
+        cluster.edit(VOLUME, tree -> ((ObjectNode) tree.at("/metadata/annotations")).put(VolumeHome.HOLDER, ""));
+    }
+
+    void openVolumeOn(String node) {
+        cluster.edit(VOLUME, tree -> {
+            ((ObjectNode) tree.at("/metadata/annotations")).put(VolumeHome.HOLDER, node).put(VolumeContent.KEY, VolumeContent.CREATED);
+            ((ArrayNode) tree.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values")).set(0, node);
+        });
+    }
+
+    List<String> orphans(String node) {
+        on(node).volumes().lookAfterVolumes();
+        return OrphanedVolume.of(cluster.find(ResourceKey.clusterScoped(Resources.NODES, node)).orElseThrow().view()).stream()
+                .map(OrphanedVolume::name)
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        LinuxStorage.release(folder);
+    }
+}
