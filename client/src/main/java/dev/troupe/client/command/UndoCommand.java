@@ -9,11 +9,9 @@ import dev.troupe.client.history.UndoCall;
 import dev.troupe.client.history.UndoText;
 import dev.troupe.host.terminal.TerminalText;
 import dev.troupe.protocol.history.moment.Moment;
-import java.io.Console;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "  troupe undo deploy/web -n shop          its last change by a person",
             "  troupe undo -n shop --to 10:12          all changes in a namespace since then",
+            "  troupe undo pvc/data --to 10:12         also its data, from the last snapshot",
             "  troupe undo namespace/shop              a deleted namespace, with its objects",
             "  troupe undo --user alice --since 1h     all that one user did",
             "",
@@ -80,6 +79,17 @@ public final class UndoCommand implements Callable<Integer> {
     private List<String> excluded = List.of();
 
     @Option(
+            names = "--volumes",
+            description = "With -n and --to: also takes the data of the namespace's volumes back to their snapshots.")
+    private boolean volumes;
+
+    @Option(
+            names = "--resume",
+            paramLabel = "NUMBER",
+            description = "Finishes an interrupted undo of volumes, which has printed this number.")
+    private @Nullable String resume;
+
+    @Option(
             names = {"-y", "--yes"},
             description = "Does not ask.")
     private boolean yes;
@@ -90,7 +100,8 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for an object that is still being deleted (default: 2m).")
+            description = "How long to wait for an object that is still being deleted, or for a volume that makes no"
+                    + " progress (default: 2m).")
     private String timeout = "2m";
 
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json: the plan and its results.")
@@ -134,12 +145,19 @@ public final class UndoCommand implements Callable<Integer> {
                 .put("until", until)
                 .put("zone", ZoneId.systemDefault().getId())
                 .put("timeout", timeout);
+        // Earlier servers refuse these options.
+        if (volumes) {
+            options.put("volumes", true);
+        }
+        if (resume != null) {
+            options.put("resume", given("--resume", resume));
+        }
         excluded.forEach(options.putArray("exclude")::add);
         return options.removeNulls();
     }
 
     /** An unset variable in a script must not widen the undo to all users or namespaces. */
-    private static String given(String option, @Nullable String value) {
+    static String given(String option, @Nullable String value) {
         if (value != null && value.isBlank()) {
             throw new IllegalArgumentException(option + " is empty");
         }
@@ -149,11 +167,11 @@ public final class UndoCommand implements Callable<Integer> {
     /** Also sends a plan without steps: an earlier run may have been interrupted just before its end. */
     private void write(HistoryClient client, ObjectNode options) throws IOException {
         if (!report.path("steps").isEmpty()) {
-            confirm();
+            Confirmation.require("Undo this?");
         }
         announce(report);
         options.put("confirmed", Json.text(report, "plan")).setAll(Json.child(report, "pinned"));
-        report = new UndoCall(_ -> {}, _ -> {}).send(client, options);
+        report = new UndoCall(UndoCommand::progress, _ -> {}).send(client, options);
         if (!report.path("written").asBoolean()) {
             progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
             report = new UndoCall(UndoCommand::progress, _ -> {})
@@ -202,17 +220,5 @@ public final class UndoCommand implements Callable<Integer> {
 
     private static void progress(String line) {
         System.err.println(TerminalText.line(line));
-    }
-
-    private static void confirm() throws IOException {
-
-        Console console = System.console();
-        if (console == null || !console.isTerminal()) {
-            throw new IOException("nothing was changed: there is no terminal to ask; add --yes to carry out this plan");
-        }
-        String answer = console.readLine("Undo this? [y/N] ");
-        if (answer == null || !List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
-            throw new IOException("nothing was changed");
-        }
     }
 }

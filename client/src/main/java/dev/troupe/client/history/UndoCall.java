@@ -41,6 +41,9 @@ public final class UndoCall {
                         "this server cannot undo: it runs Troupe 0.1.0, or is no Troupe cluster. Use the troupe command of its version";
             }
         }
+        if (failure.contains("has no option volumes")) {
+            failure = "this server cannot undo the data of volumes: it runs an earlier Troupe";
+        }
         if (report != null) {
             return report;
         }

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /** Prints the report of an undo. */
 public final class UndoText {
     private static final String INDENT = "    ";
-    private static final List<String> ACTIONS = List.of("create", "update", "replace", "delete");
+    private static final List<String> ACTIONS = List.of("create", "update", "replace", "delete", "revert");
     private static final Map<String, String> SIGNS =
-            Map.of("create", "+ ", "update", "~ ", "replace", "± ", "delete", "- ");
+            Map.of("create", "+ ", "update", "~ ", "replace", "± ", "delete", "- ", "revert", "< ");
     private static final Map<String, String> LABELS = Map.of(
             "conflict",
             "Conflict",
@@ -31,12 +31,14 @@ public final class UndoText {
 
     /** The plan, in the form of {@code troupe diff}. */
     public static List<String> plan(JsonNode report) {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(Json.texts(report.path("snapshots")));
         JsonNode steps = report.path("steps");
         for (JsonNode step : steps) {
             String action = Json.text(step, "action");
-            lines.add(SIGNS.getOrDefault(action, action + ' ') + name(step) + "  (undoes "
-                    + String.join(", ", Json.texts(step.path("users"))) + ')');
+            String about = action.equals("revert")
+                    ? "replaces data"
+                    : "undoes " + String.join(", ", Json.texts(step.path("users")));
+            lines.add(SIGNS.getOrDefault(action, action + ' ') + name(step) + "  (" + about + ')');
             if (!step.path("fields").isEmpty()) {
                 ObjectNode change = Json.object().put("change", "changed").set("fields", step.path("fields"));
                 new DifferenceText().add(change).lines().skip(1).forEach(lines::add);

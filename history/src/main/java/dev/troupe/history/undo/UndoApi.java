@@ -104,6 +104,12 @@ final class UndoApi {
         return send(api.get(path(apiVersion, key)));
     }
 
+    RestResponse list(String apiVersion, String resource, String namespace) throws IOException {
+        RestResponse answer = send(api.get(collection(apiVersion, new ResourceKey(resource, namespace, "any"))));
+        memory.accept(structureBytes(answer.body()));
+        return answer;
+    }
+
     RestResponse create(String apiVersion, ResourceKey key, JsonNode object, boolean dryRun) throws IOException {
         return send(api.post(collection(apiVersion, key) + options(dryRun)).body(RestRequest.JSON, object));
     }

@@ -12,6 +12,7 @@ import dev.troupe.history.undo.plan.Note;
 import dev.troupe.history.undo.plan.Step;
 import dev.troupe.history.undo.plan.StepDependencies;
 import dev.troupe.history.undo.plan.UndoPlan;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,8 @@ final class UndoDryRun {
             Resources.CUSTOM_RESOURCE_DEFINITIONS,
             Resources.NODES,
             Resources.PERSISTENT_VOLUMES,
-            Resources.PERSISTENT_VOLUME_CLAIMS);
+            Resources.PERSISTENT_VOLUME_CLAIMS,
+            ReadySnapshot.RESOURCE);
 
     private final UndoApi api;
     private final FormerVolumes volumes;

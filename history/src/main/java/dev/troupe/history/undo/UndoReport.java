@@ -42,12 +42,7 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
             step.users().forEach(line.putArray("users")::add);
             line.set("fields", DeclaredDifferences.fields(step));
             step.warnings().forEach(line.putArray("warnings")::add);
-            StepResult result = results.get(step.key());
-            if (result == null) {
-                line.put("result", "planned");
-            } else {
-                line.setAll(json(step.key(), result));
-            }
+            addResult(line, step.key(), results);
         }
         ArrayNode ended = json.putArray("results");
         results.forEach((key, result) -> ended.add(json(key, result)));
@@ -58,6 +53,15 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
         return json;
     }
 
+    static void addResult(ObjectNode step, ResourceKey key, Map<ResourceKey, StepResult> results) {
+        StepResult result = results.get(key);
+        if (result == null) {
+            step.put("result", "planned");
+        } else {
+            step.setAll(json(key, result));
+        }
+    }
+
     static ObjectNode json(ResourceKey key, StepResult result) {
         return add(Json.array(), key)
                 .put(
@@ -66,7 +70,7 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
                 .put("message", result.message());
     }
 
-    private static ObjectNode add(ArrayNode list, ResourceKey key) {
+    static ObjectNode add(ArrayNode list, ResourceKey key) {
         return list.addObject()
                 .put("resource", key.resource())
                 .put("namespace", key.namespace())

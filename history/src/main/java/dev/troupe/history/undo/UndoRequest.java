@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
  * @param since undoes changes from this moment on
  * @param until undoes changes up to this moment
  * @param head the revision at which the plan is made; empty for the newest
- * @param timeout for each wait: until an object is gone, or a kind is served
+ * @param timeout for each wait: until an object is gone, a kind is served, or a volume makes progress
+ * @param volumes whether the undo of a namespace also replaces the data of its volumes
+ * @param resume the revision at which an interrupted run with volumes was planned
  */
 record UndoRequest(
         String object,
@@ -38,13 +40,21 @@ record UndoRequest(
         @Nullable Moment until,
         List<Exclusion> exclusions,
         String head,
-        Duration timeout) {
+        Duration timeout,
+        boolean volumes,
+        String resume) {
 
     /** @throws IllegalArgumentException if the options contradict each other, or select nothing */
     UndoRequest {
         if (to != null && (since != null || until != null || !user.isEmpty())) {
             throw new IllegalArgumentException(
                     "--to undoes everybody's changes up to now; for one user or a period, use --since instead");
+        }
+        if (to == null && (volumes || !resume.isEmpty())) {
+            throw new IllegalArgumentException((volumes ? "--volumes" : "--resume") + " needs --to MOMENT");
+        }
+        if (!resume.matches("\\d{0,18}")) {
+            throw new IllegalArgumentException("--resume needs the number that the interrupted undo has printed");
         }
         if (since == null && (until != null || !user.isEmpty())) {
             throw new IllegalArgumentException((user.isEmpty() ? "--until" : "--user") + " needs --since MOMENT");
@@ -77,7 +87,9 @@ record UndoRequest(
                             .map(Exclusion::new)
                             .toList(),
                     Json.text(body, "head"),
-                    GoDuration.parse(body.path("timeout").asText("2m")));
+                    GoDuration.parse(body.path("timeout").asText("2m")),
+                    body.path("volumes").asBoolean(),
+                    Json.text(body, "resume"));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ApiException.badRequest(Failures.text(e));
         }
@@ -89,8 +101,9 @@ record UndoRequest(
         boolean valid = switch (option.getKey()) {
             case "object", "namespace", "user", "to", "since", "until", "zone", "head", "timeout", "confirmed" ->
                 value.isTextual();
+            case "resume" -> value.isTextual();
             case "exclude" -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
-            case "yes" -> value.isBoolean();
+            case "yes", "volumes" -> value.isBoolean();
             default -> throw new IllegalArgumentException("an undo has no option " + option.getKey());
         };
         if (!valid) {
@@ -109,7 +122,9 @@ record UndoRequest(
                 until == null ? null : Moment.parse(Long.toString(period.upTo())),
                 exclusions,
                 "",
-                timeout);
+                timeout,
+                volumes,
+                resume);
     }
 
     boolean hasPeriod() {

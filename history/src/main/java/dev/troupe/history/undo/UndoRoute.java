@@ -89,6 +89,7 @@ public final class UndoRoute implements HistoryRoute {
             UndoSession session = new UndoSession(
                     new UndoApi(own.client(), guard, share::take),
                     request,
+                    parts,
                     line -> progress.send("progress", TextNode.valueOf(line)));
             ObjectNode planned = session.json();
             String digest = digest(planned);

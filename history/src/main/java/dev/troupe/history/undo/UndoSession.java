@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.undo.plan.Action;
 import dev.troupe.history.undo.plan.DeclaredState;
+import dev.troupe.history.undo.plan.Exclusion;
+import dev.troupe.history.undo.plan.Note;
 import dev.troupe.history.undo.plan.ObjectVersion;
 import dev.troupe.history.undo.plan.Step;
 import dev.troupe.history.undo.plan.Timeline;
@@ -14,7 +17,11 @@ import dev.troupe.history.undo.plan.UndoPlan;
 import dev.troupe.history.undo.plan.UndoPlanner;
 import dev.troupe.history.undo.plan.UndoSelection;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,25 +40,56 @@ final class UndoSession {
     private final UndoRequest request;
     private final UndoHistory history;
     private final FormerVolumes volumes;
+    private final UndoVolumes data;
     private final UndoReport report;
+    private final Consumer<String> progress;
+
+    /** The value of {@code --to} that means the same snapshots later. A time may lie well after its revision. */
+    private final String exactMoment;
+
+    private final String run;
     private final Map<ResourceKey, StepResult> results = new LinkedHashMap<>();
     private String reverse = "";
 
     /** @param progress receives lines for the user */
-    UndoSession(UndoApi api, UndoRequest request, Consumer<String> progress) throws IOException {
+    UndoSession(UndoApi api, UndoRequest request, HistoryParts parts, Consumer<String> progress) throws IOException {
         this.api = api;
         this.request = request;
+        this.progress = progress;
+        Instant now = parts.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         UndoHistory read = UndoHistory.read(api, request);
         sayMoments(read.selection(), progress);
-        UndoPlan plan = UndoPlanner.plan(read.timelines(), read.selection(), request.exclusions());
+        Moment to = request.to();
+        Instant moment = now;
+        if (to != null && to.at(now) instanceof PointInTime.Time(Instant time)) {
+            moment = time.isAfter(now) ? now : time;
+            this.exactMoment = moment.toString();
+        } else {
+            moment = to == null ? moment : parts.history().timeOf(read.selection().after());
+            this.exactMoment = Long.toString(read.selection().after());
+        }
+        this.data = new UndoVolumes(api, request, read, moment);
+        UndoPlan plan = plan(read);
         if (waitForDeletions(read, plan, progress)) {
             read = UndoHistory.read(api, request.within(read.selection()));
-            plan = UndoPlanner.plan(read.timelines(), read.selection(), request.exclusions());
+            plan = plan(read);
         }
         this.history = read;
         this.volumes = new FormerVolumes(api, read.namespace());
-        this.report =
-                new UndoReport(read.selection(), new UndoDryRun(api, volumes, request.timeout(), plan).run(), results);
+        this.run = request.resume().isEmpty() ? Long.toString(read.head()) : request.resume();
+        UndoPlan tried = new UndoDryRun(api, volumes, request.timeout(), plan).run();
+        data.plan(tried, run + ' ' + exactMoment, now);
+        List<Note> notes =
+                Stream.concat(data.notes().stream(), tried.notes().stream()).toList();
+        this.report = new UndoReport(read.selection(), new UndoPlan(tried.steps(), notes), results);
+    }
+
+    private UndoPlan plan(UndoHistory read) {
+        List<Exclusion> ofObjects = request.exclusions().stream()
+                .filter(exclusion -> !data.knows(exclusion)
+                        || read.timelines().values().stream().anyMatch(exclusion::matches))
+                .toList();
+        return UndoPlanner.plan(read.timelines(), read.selection(), ofObjects);
     }
 
     private void sayMoments(UndoSelection selection, Consumer<String> progress) {
@@ -102,6 +140,21 @@ final class UndoSession {
                 reverse = command(history.reverseScope(report.plan()), api.user(), history.head(), head);
             }
         }
+        // After the objects, so that pods start on the old data with their old images.
+        data.write(
+                (key, result) -> {
+                    results.put(key, result);
+                    written.accept(UndoReport.json(key, result));
+                },
+                progress);
+        List<String> commands = new ArrayList<>();
+        data.waysBack()
+                .forEach((claim, moment) -> commands.add(
+                        words(Stream.of("pvc/" + claim, "-n", history.namespace(), "--to", moment.toString()))));
+        if (!reverse.isEmpty()) {
+            commands.add(reverse);
+        }
+        reverse = String.join(" && ", commands);
     }
 
     /** Also after an earlier run, whose command may have named the namespace in another way. */
@@ -134,11 +187,17 @@ final class UndoSession {
         UndoSelection selection = history.selection();
         String command = request.to() == null
                 ? command(history.scope(), selection.user(), selection.after(), selection.upTo())
-                : words(Stream.concat(history.scope().stream(), Stream.of("--to", Long.toString(selection.after()))));
+                : words(Stream.concat(history.scope().stream(), Stream.of("--to", pinnedMoment())));
         return command
+                + (request.volumes() ? " --volumes" : "")
+                + (data.touchesData() ? " --resume " + run : "")
                 + request.exclusions().stream()
                         .map(exclusion -> " --exclude " + quoted(exclusion.text()))
                         .collect(Collectors.joining());
+    }
+
+    private String pinnedMoment() {
+        return data.isWanted() ? exactMoment : Long.toString(history.selection().after());
     }
 
     private static String command(List<String> scope, String user, long after, long upTo) {
@@ -160,7 +219,9 @@ final class UndoSession {
 
     ObjectNode json() {
         ObjectNode json = report.json().put("repeat", repeatCommand()).put("reverse", reverse);
-        json.set("pinned", request.pinned(history));
+        data.addTo(json, results);
+        ObjectNode pinned = request.pinned(history);
+        json.set("pinned", request.to() == null ? pinned : pinned.put("to", pinnedMoment()));
         api.missing().forEach(note -> json.withArray("missing").add(note));
         return json;
     }

@@ -22,6 +22,9 @@ public final class Derivation {
             Resources.CSI_NODES,
             Resources.CSI_STORAGE_CAPACITIES,
             Resources.VOLUME_ATTACHMENTS,
+            Resources.VOLUME_COPIES,
+            Resources.VOLUME_OPERATIONS,
+            "volumesnapshotcontents.snapshot.storage.k8s.io",
             "resourceslices.resource.k8s.io",
             "chaosruns.chaos.troupe.dev");
 

@@ -13,8 +13,11 @@ import java.util.Locale;
  */
 public record Exclusion(String text) {
 
-    boolean matches(Timeline timeline) {
-        ResourceKey key = timeline.key();
+    public boolean matches(Timeline timeline) {
+        return matches(timeline.key(), Json.text(timeline.present().object(), "kind"));
+    }
+
+    public boolean matches(ResourceKey key, String kindOfObject) {
         String[] parts = text.split("/", -1);
         boolean named = switch (parts.length) {
             case 1 -> true;
@@ -26,7 +29,7 @@ public record Exclusion(String text) {
         KindDefinition builtIn = Kinds.builtIn().find(key.resource());
         return named
                 && ((key.resource() + '.').startsWith(kind + '.')
-                        || Json.text(timeline.present().object(), "kind").equalsIgnoreCase(kind)
+                        || kindOfObject.equalsIgnoreCase(kind)
                         || (builtIn != null && builtIn.shortNames().contains(kind)));
     }
 }

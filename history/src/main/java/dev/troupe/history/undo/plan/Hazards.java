@@ -3,6 +3,7 @@ package dev.troupe.history.undo.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,6 +72,7 @@ public final class Hazards {
             case Resources.CUSTOM_RESOURCE_DEFINITIONS -> "deletes all objects of this kind";
             case Resources.PERSISTENT_VOLUME_CLAIMS, Resources.PERSISTENT_VOLUMES ->
                 "deletes the content of the volume, unless that is retained or kept";
+            case ReadySnapshot.RESOURCE -> "deletes the data of the snapshot, unless its class retains it";
             case Resources.SECRETS -> "erases its content, also from the history, unless deleted Secrets are kept";
             case Resources.STATEFUL_SETS ->
                 deletesClaims(step.base().declared().path("spec"), "whenDeleted")

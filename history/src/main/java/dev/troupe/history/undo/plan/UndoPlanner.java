@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,7 +45,9 @@ public final class UndoPlanner {
             } else if (!named && isGuarded(timeline)) {
                 notes.add(leftAlone(key));
             } else if (maker.isEmpty()) {
-                reversal.step().ifPresent(step -> steps.put(key, step));
+                reversal.step()
+                        .ifPresent(step ->
+                                snapshotRule(step, named).ifPresentOrElse(notes::add, () -> steps.put(key, step)));
             } else {
                 Optional<Step> edit = edit(timeline, reversal);
                 edit.ifPresent(step -> steps.put(key, step));
@@ -63,6 +66,20 @@ public final class UndoPlanner {
         }
         return new UndoPlan(
                 StepOrder.sorted(steps.values().stream().map(Hazards::named).toList()), notes);
+    }
+
+    /** Why a step is not taken. A VolumeSnapshot stands for data, which its object cannot bring back. */
+    private static Optional<Note> snapshotRule(Step step, boolean named) {
+        ResourceKey key = step.key();
+        if (!key.resource().equals(ReadySnapshot.RESOURCE) || step.action() == Action.UPDATE) {
+            return Optional.empty();
+        }
+        if (step.action() != Action.DELETE) {
+            return Optional.of(Note.lost(key, "creating it again would take a new snapshot under the old name"));
+        }
+        return named
+                ? Optional.empty()
+                : Optional.of(Note.left(key, "undo deletes a snapshot only if you name it"));
     }
 
     /** Who undoes a thief's work has often just revoked the thief's credentials, and under the same name. */

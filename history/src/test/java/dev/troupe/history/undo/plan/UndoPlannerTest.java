@@ -12,6 +12,7 @@ import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class UndoPlannerTest {
@@ -83,6 +84,27 @@ class UndoPlannerTest {
             assertThat(steps.stream().filter(other -> StepDependencies.takes(step, other)))
                     .containsExactlyElementsOf(steps.subList(0, deletion));
         }
+    }
+
+    @Test
+    void leavesWhatStandsForTheDataOfVolumes() throws IOException {
+        String snapshots = "volumesnapshots.snapshot.storage.k8s.io/n/";
+        row("", "", snapshots + "deleted", "");
+        row("alice", "DELETED", snapshots + "deleted", "");
+        row("alice", "CREATED", snapshots + "new", "");
+        row("alice", "CREATED", "volumeoperations.troupe.dev/n/move", "");
+        row("alice", "CREATED", "volumesnapshotcontents.snapshot.storage.k8s.io//content", "");
+        row("", "", "volumecopies.troupe.dev//copy", "spec: {discard: false}");
+        row("alice", "UPDATED", "volumecopies.troupe.dev//copy", "spec: {discard: true}");
+        assertThat(undo("").steps()).isEmpty();
+        assertThat(undo("").notes()).extracting(Note::type).containsExactly(Note.Type.LOST, Note.Type.LEFT);
+
+        Map<ResourceKey, Timeline> timelines = Timeline.of(lines);
+        assertThat(timelines.keySet().stream()
+                        .map(named -> new UndoSelection(0, Long.MAX_VALUE, "", named))
+                        .flatMap(named -> UndoPlanner.plan(timelines, named, List.of()).steps().stream())
+                        .map(step -> step.action() + " " + step.key()))
+                .containsExactly("DELETE " + snapshots + "new");
     }
 
     @Test

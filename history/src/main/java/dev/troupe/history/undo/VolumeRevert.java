@@ -1,0 +1,147 @@
+package dev.troupe.history.undo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.GoDuration;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The VolumeOperation that takes one volume back to a snapshot. Its name follows from the run of the undo, so a command that
+ * resumes the run finds it, and does not replace the content a second time.
+ */
+final class VolumeRevert {
+    private static final String API_VERSION = "troupe.dev/v1";
+
+    private final UndoApi api;
+    private final String claim;
+    private final ResourceKey key;
+
+    /** As last seen; empty before its creation. */
+    private JsonNode operation;
+
+    private VolumeRevert(UndoApi api, String claim, ResourceKey key, JsonNode operation) {
+        this.api = api;
+        this.claim = claim;
+        this.key = key;
+        this.operation = operation;
+    }
+
+    /** The first attempt of a run that has not failed. It exists only if the run is resumed. */
+    static VolumeRevert of(UndoApi api, ObjectMetaView claim, String run, boolean resumes) throws IOException {
+        UUID id = UUID.nameUUIDFromBytes((claim.uid() + ' ' + run).getBytes(StandardCharsets.UTF_8));
+        for (int attempt = 1; ; attempt++) {
+            String name = "undo-" + Long.toHexString(id.getLeastSignificantBits()) + '-' + attempt;
+            ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, claim.namespace(), name);
+            VolumeRevert revert = new VolumeRevert(api, claim.name(), key, resumes ? find(api, key) : Json.object());
+            if (!revert.status("phase").equals("Failed")) {
+                return revert;
+            }
+        }
+    }
+
+    /** An operation that has been deleted is still in the history. It has failed unless it had succeeded. */
+    private static JsonNode find(UndoApi api, ResourceKey key) throws IOException {
+        RestResponse live = api.get(API_VERSION, key);
+        if (!live.missing()) {
+            if (!live.ok()) {
+                throw ApiException.fromStatus(live.body());
+            }
+            return live.body();
+        }
+        List<JsonNode> versions = api.history(
+                "versions", Map.of("namespace", key.namespace(), "object", key.resource() + '/' + key.name()));
+        if (!(versions.getLast().get("object") instanceof ObjectNode last)) {
+            return Json.object();
+        }
+        if (!last.at("/status/phase").asText().equals("Succeeded")) {
+            Json.child(last, "status").put("phase", "Failed");
+        }
+        return last;
+    }
+
+    String claim() {
+        return claim;
+    }
+
+    /** Empty before its creation. */
+    String snapshot() {
+        return operation.at("/spec/snapshotName").asText();
+    }
+
+    boolean hasSucceeded() {
+        return status("phase").equals("Succeeded");
+    }
+
+    /** Creates the operation unless it exists. Returns the refusal, if there is one. */
+    Optional<String> start(String snapshot, boolean dryRun) throws IOException {
+        if (!operation.isEmpty()) {
+            return Optional.empty();
+        }
+        ObjectNode object = Json.object().put("apiVersion", API_VERSION).put("kind", "VolumeOperation");
+        object.putObject("metadata").put("name", key.name());
+        object.putObject("spec").put("type", "Revert").put("claimName", claim).put("snapshotName", snapshot);
+        RestResponse answer = api.create(API_VERSION, key, object, dryRun);
+        return answer.ok() || Json.text(answer.body(), "reason").equals("AlreadyExists")
+                ? Optional.empty()
+                : Optional.of(answer.message());
+    }
+
+    /** Waits for the end, as long as the status changes within each {@code timeout}. */
+    StepResult await(Duration timeout, Consumer<String> progress) throws IOException {
+        String name = "the VolumeOperation " + key.name();
+        for (String said = ""; !hasSucceeded(); ) {
+            if (status("phase").equals("Failed")) {
+                return StepResult.refused(name + " has failed: " + status("message"));
+            }
+            if (!status("phase").isEmpty() && !state().equals(said)) {
+                said = state();
+                progress.accept("pvc/" + claim + ": " + said);
+            }
+            JsonNode seen = operation.path("status");
+            if (!UndoApi.waitUntil(timeout, () -> !read().path("status").equals(seen))) {
+                return StepResult.refused(name + " has made no progress for " + GoDuration.text(timeout)
+                        + ", and stays active (" + state() + ')');
+            }
+        }
+        String safety = status("undoSnapshotName");
+        return StepResult.done(safety.isEmpty() ? "" : "the replaced data is in the VolumeSnapshot " + safety);
+    }
+
+    private JsonNode read() throws IOException {
+        operation = api.get(API_VERSION, key).orThrow(key).body();
+        return operation;
+    }
+
+    /** The snapshot of the content that it has replaced. */
+    Optional<ReadySnapshot> safetySnapshot() throws IOException {
+        String name = status("undoSnapshotName");
+        if (!hasSucceeded() || name.isEmpty()) {
+            return Optional.empty();
+        }
+        ResourceKey snapshot = new ResourceKey(ReadySnapshot.RESOURCE, key.namespace(), name);
+        return ReadySnapshot.of(api.get(ReadySnapshot.API_VERSION, snapshot).body());
+    }
+
+    private String state() {
+        String phase = status("phase").isEmpty() ? "Pending" : status("phase");
+        return status("message").isEmpty() ? phase : phase + ": " + status("message");
+    }
+
+    private String status(String field) {
+        return Json.text(operation.path("status"), field);
+    }
+}
