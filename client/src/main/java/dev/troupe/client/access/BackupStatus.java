@@ -2,7 +2,6 @@ package dev.troupe.client.access;
 
 import dev.troupe.protocol.history.BackupReport;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -57,10 +56,7 @@ public final class BackupStatus {
 
     private static String age(String time, Instant now) {
         try {
-            long seconds =
-                    Math.max(0, Duration.between(Instant.parse(time), now).toSeconds());
-            return (seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h")
-                    + " ago";
+            return Ages.ago(Instant.parse(time), now);
         } catch (DateTimeParseException none) {
             return "never";
         }

@@ -12,6 +12,7 @@ import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.client.access.NodeConditions;
 import dev.troupe.client.access.Readiness;
 import dev.troupe.client.history.SpaceStatus;
+import dev.troupe.client.volume.CopyStatus;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.history.JournalMembers;
@@ -54,6 +55,7 @@ public final class StatusCommand implements Callable<Integer> {
      * @param journal null unless it is replicated
      * @param backups null if no node answers
      * @param space likewise
+     * @param volumes the copies of volumes that need attention
      */
     record Status(
             List<NodeParts> nodes,
@@ -61,7 +63,8 @@ public final class StatusCommand implements Callable<Integer> {
             Database database,
             @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
-            @Nullable SpaceReport space) {}
+            @Nullable SpaceReport space,
+            List<String> volumes) {}
 
     /**
      * One node.
@@ -92,7 +95,8 @@ public final class StatusCommand implements Callable<Integer> {
             Readiness parts,
             @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
-            @Nullable SpaceReport space) {}
+            @Nullable SpaceReport space,
+            List<String> volumes) {}
 
     /** @param waiting its parts that wait for ports of other programs; null for none */
     record MachineParts(
@@ -140,7 +144,8 @@ public final class StatusCommand implements Callable<Integer> {
                 database,
                 journal,
                 BackupStatus.of(credentials, servers).orElse(null),
-                SpaceStatus.of(credentials, servers)));
+                SpaceStatus.of(credentials, servers),
+                CopyStatus.of(credentials, servers)));
         return nodes.stream().allMatch(NodeParts::isWell) ? 0 : NOT_RUNNING;
     }
 
@@ -208,6 +213,7 @@ public final class StatusCommand implements Callable<Integer> {
             BackupStatus.lines(status.backups(), states, Instant.now()).forEach(System.out::println);
         }
         SpaceStatus.warnings(status.space()).forEach(System.out::println);
+        CopyStatus.lines(status.volumes()).forEach(System.out::println);
         for (NodeParts each : status.nodes()) {
             LocalNodeStatus node = each.node();
             System.out.printf(
@@ -266,7 +272,8 @@ public final class StatusCommand implements Callable<Integer> {
                 readiness,
                 JournalStatus.of(credentials, servers).orElse(null),
                 BackupStatus.of(credentials, servers).orElse(null),
-                SpaceStatus.of(credentials, servers));
+                SpaceStatus.of(credentials, servers),
+                CopyStatus.of(credentials, servers));
         if (format.equals("json")) {
             printJson(status);
         } else {
@@ -289,6 +296,7 @@ public final class StatusCommand implements Callable<Integer> {
             BackupStatus.lines(status.backups(), states, Instant.now()).forEach(System.out::println);
         }
         SpaceStatus.warnings(status.space()).forEach(System.out::println);
+        CopyStatus.lines(status.volumes()).forEach(System.out::println);
         for (MachineParts each : status.nodes()) {
             System.out.printf(
                     "%-9s %s%s%n",

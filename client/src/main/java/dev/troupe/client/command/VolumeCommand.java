@@ -1,31 +1,84 @@
 package dev.troupe.client.command;
 
 import dev.troupe.client.access.OrphanedVolumes;
+import dev.troupe.client.volume.VolumeClient;
+import dev.troupe.client.volume.VolumeList;
+import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code troupe volume}. */
 @Command(
         name = "volume",
-        description = "Lists and removes the content of local volumes that have no PersistentVolume.",
+        description = "Lists, moves and restores local volumes, and removes those that have no PersistentVolume.",
         mixinStandardHelpOptions = true,
-        subcommands = {VolumeCommand.Orphans.class, VolumeCommand.Remove.class})
+        subcommands = {
+            VolumeCommand.ListVolumes.class,
+            VolumeOperationCommands.Move.class,
+            VolumeOperationCommands.Promote.class,
+            VolumeOperationCommands.Restore.class,
+            VolumeCommand.Orphans.class,
+            VolumeCommand.Remove.class
+        })
 public final class VolumeCommand implements Callable<Integer> {
     private static final int USAGE = 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public Integer call() {
-        System.err.println("troupe volume orphans\ntroupe volume remove NAME…");
+        System.err.println("""
+                troupe volume list
+                troupe volume move|promote|restore pvc/NAME
+                troupe volume orphans
+                troupe volume remove NAME…""");
         return USAGE;
     }
 
     private static OrphanedVolumes of(ClusterOptions cluster) throws IOException {
         return new OrphanedVolumes(cluster.credentials());
+    }
+
+    static RestClient client(ClusterOptions cluster) throws IOException {
+        return cluster.credentials().client().timeout(TIMEOUT).build();
+    }
+
+    /** {@code troupe volume list}. */
+    @Command(
+            name = "list",
+            description = "Lists local volumes with their nodes, their use, and the ages of their last snapshot,"
+                    + " standby copy and backup. A ? stands for what you may not read, or what no node has measured.",
+            mixinStandardHelpOptions = true)
+    static final class ListVolumes implements Callable<Integer> {
+        @Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Option(
+                names = {"-n", "--namespace"},
+                paramLabel = "NAMESPACE",
+                description = "Only the claims of this namespace (default: all).")
+        private String namespace = "";
+
+        @Override
+        public Integer call() throws IOException {
+            try (RestClient api = client(cluster)) {
+                VolumeList list = VolumeClient.of(api).list(namespace);
+                if (list.claims().isEmpty()) {
+                    System.err.println("No claim has a local volume.");
+                } else {
+                    list.lines(Instant.now()).forEach(line -> System.out.println(TerminalText.line(line)));
+                }
+            }
+            return 0;
+        }
     }
 
     /** {@code troupe volume orphans}. */
@@ -66,7 +119,7 @@ public final class VolumeCommand implements Callable<Integer> {
     /** {@code troupe volume remove}. */
     @Command(
             name = "remove",
-            description = "Permanently deletes the content of orphaned volumes. No backup contains it.",
+            description = "Permanently deletes the content of orphaned volumes.",
             mixinStandardHelpOptions = true)
     static final class Remove implements Callable<Integer> {
         @Mixin

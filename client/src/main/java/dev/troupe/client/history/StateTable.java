@@ -2,6 +2,7 @@ package dev.troupe.client.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
+import dev.troupe.client.access.Columns;
 import dev.troupe.host.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -53,19 +54,6 @@ public final class StateTable {
 
     /** Prints it, each column as wide as its widest cell. */
     public void print(PrintStream out) {
-        int columns = rows.getFirst().length;
-        int[] widths = new int[columns];
-        for (String[] row : rows) {
-            for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row[i].length());
-            }
-        }
-        for (String[] row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < columns; i++) {
-                line.append(row[i]).append(" ".repeat(widths[i] - row[i].length() + 3));
-            }
-            out.println(line.toString().stripTrailing());
-        }
+        Columns.lines(rows).forEach(out::println);
     }
 }

@@ -1,0 +1,78 @@
+package dev.troupe.client.volume;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.client.access.Ages;
+import dev.troupe.client.access.Columns;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The table of {@code troupe volume list}.
+ *
+ * @param nodes by the names of volumes
+ * @param usedBytes by {@code NAMESPACE/NAME} of claims
+ * @param snapshots empty if the user may not list them
+ * @param copies likewise
+ */
+public record VolumeList(
+        List<JsonNode> claims,
+        Map<String, String> nodes,
+        Map<String, Long> usedBytes,
+        Optional<List<JsonNode>> snapshots,
+        Optional<List<VolumeCopy>> copies) {
+    private static final String NONE = "-";
+    private static final String UNKNOWN = "?";
+    private static final long MEBIBYTE = 1 << 20;
+    private static final long GIBIBYTE = 1 << 30;
+
+    public List<String> lines(Instant now) {
+        List<String[]> rows = new ArrayList<>();
+        rows.add(new String[] {"NAMESPACE", "CLAIM", "NODE", "SIZE", "USED", "SNAPSHOT", "STANDBY", "BACKUP"});
+        for (JsonNode claim : claims) {
+            ObjectMetaView metadata = ObjectMetaView.of(claim);
+            Long used = usedBytes.get(metadata.namespace() + '/' + metadata.name());
+            rows.add(new String[] {
+                metadata.namespace(),
+                metadata.name(),
+                nodes.getOrDefault(VolumeClient.volumeName(claim), UNKNOWN),
+                claim.at("/status/capacity/storage").asText(UNKNOWN),
+                used == null ? UNKNOWN : size(used),
+                snapshots.map(all -> snapshot(claim, all, now)).orElse(UNKNOWN),
+                copies.map(all -> copy(claim, all, Purpose.STANDBY, now)).orElse(UNKNOWN),
+                copies.map(all -> copy(claim, all, Purpose.BACKUP, now)).orElse(UNKNOWN)
+            });
+        }
+        return Columns.lines(rows);
+    }
+
+    static String size(long bytes) {
+        return bytes < GIBIBYTE
+                ? Math.ceilDiv(bytes, MEBIBYTE) + "Mi"
+                : String.format(Locale.ROOT, "%.1fGi", (double) bytes / GIBIBYTE);
+    }
+
+    private static String snapshot(JsonNode claim, List<JsonNode> all, Instant now) {
+        return ReadySnapshot.last(claim, all, Instant.MAX)
+                .filter(snapshot -> !snapshot.isOfEarlierClaim(claim))
+                .map(snapshot -> Ages.ago(snapshot.time(), now))
+                .orElse(NONE);
+    }
+
+    private static String copy(JsonNode claim, List<VolumeCopy> all, Purpose purpose, Instant now) {
+        return ExpectedLoss.newestFirst(claim, all, purpose).stream()
+                .findFirst()
+                .map(copy -> ExpectedLoss.content(copy)
+                                .map(time -> Ages.ago(time, now))
+                                .orElse("never")
+                        + (copy.isFailing() ? " (fails)" : copy.isTooOld(now) ? " (overdue)" : ""))
+                .orElse(NONE);
+    }
+}
