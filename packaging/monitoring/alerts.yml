@@ -167,3 +167,23 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: A disaster would cost the writes of the last {{ $value | humanizeDuration }}.
+- name: troupe-volumes
+  rules:
+  # Every control node reports the same objects. The minimum ignores one whose view is outdated.
+  - alert: VolumeCopyIsOld
+    expr: min by (claim, purpose, node) (troupe_volume_copy_too_old) == 1
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: The {{ $labels.purpose }} copy of {{ $labels.claim }} on {{ $labels.node }} is too old. troupe volume list shows its age.
+  - alert: VolumeCopyFails
+    expr: min by (claim, purpose, node) (troupe_volume_copy_failing) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The {{ $labels.purpose }} copy of {{ $labels.claim }} on {{ $labels.node }} fails. troupe status shows the cause.
+  - alert: VolumeSnapshotIsLost
+    expr: max by (claim, node) (troupe_volume_lost_snapshots) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: The node {{ $labels.node }} has lost {{ $value }} snapshots of {{ $labels.claim }}. troupe status shows the cause.

@@ -82,6 +82,10 @@ export interface Spec {
   serviceAccountName?: string;
   volumeName?: string;
   storageClassName?: string;
+  purpose?: string;
+  claim?: string;
+  intervalSeconds?: number;
+  discard?: boolean;
   taints?: { key: string; value?: string; effect: string }[];
 }
 
@@ -108,6 +112,7 @@ export interface KubeObject {
     phase?: string;
     reason?: string;
     message?: string;
+    contentTime?: string;
     podIP?: string;
     replicas?: number;
     readyReplicas?: number;

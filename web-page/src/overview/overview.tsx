@@ -14,6 +14,7 @@ import { Card, Problem } from "../ui";
 import { useClock } from "../ui/age";
 import { Icon } from "../ui/icon";
 import { Boundary } from "../ui/lazy";
+import { copyTroubles } from "./copies";
 import { ControlPlane, silentMembers, useMembers } from "./members";
 import { Nodes } from "./nodes";
 import { unservedServices } from "./services";
@@ -78,6 +79,7 @@ export function Overview() {
   const jobs = useKind("jobs.batch");
   const claims = useKind("persistentvolumeclaims");
   const volumes = useKind("persistentvolumes");
+  const copies = useKind("volumecopies.troupe.dev");
   const services = useKind("services");
   const slices = useKind("endpointslices.discovery.k8s.io");
   const warnings = useKind("events", "type=Warning");
@@ -102,9 +104,10 @@ export function Overview() {
       now,
     ),
     unserved.filter(({ tone }) => tone === "bad"),
+    copyTroubles(copies.objects, namespace, now),
   );
   found.sort((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"));
-  const problems = [...new Set(lists.map(({ problem }) => problem)), membersProblem].filter(Boolean);
+  const problems = [...new Set([...lists, copies].map(({ problem }) => problem)), membersProblem].filter(Boolean);
 
   const verdict = (): [Tone, string] => {
     const where = namespace ? ` in ${namespace}` : "";

@@ -12,7 +12,7 @@ export interface UndoOptions {
 }
 
 export interface UndoStep extends Place {
-  action: "create" | "update" | "replace" | "delete";
+  action: "create" | "update" | "replace" | "delete" | "revert";
   users: string[];
   fields: FieldChange[];
   warnings: string[];
@@ -24,6 +24,8 @@ export interface UndoStep extends Place {
 export interface UndoAnswer extends Incomplete {
   steps: UndoStep[];
   notes: (Place & { type: "conflict" | "lost" | "left"; message: string })[];
+  /** sentences about the ages of the snapshots of volumes */
+  snapshots?: string[];
   repeat: string;
   reverse: string;
   /** to be sent back as `confirmed` */

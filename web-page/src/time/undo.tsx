@@ -15,6 +15,7 @@ const ACTIONS: Record<UndoStep["action"], [Tone, string]> = {
   update: ["busy", "Update"],
   replace: ["bad", "Delete and create"],
   delete: ["bad", "Delete"],
+  revert: ["bad", "Replace data"],
 };
 const NOTES: Record<UndoAnswer["notes"][number]["type"], [Tone, string]> = {
   conflict: ["bad", "Conflict"],
@@ -100,6 +101,9 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
     <Dialog title="Undo" onClose={onClose}>
       <div class="undo">
         <Missing notes={answer?.missing} />
+        {answer?.snapshots?.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
         {answer ? <Plan answer={answer} /> : isBusy && <Empty>Making the plan…</Empty>}
         <Problem text={problem} />
         <p role="status">{answer?.written ? `Undone: ${done} of ${steps.length}.` : answer && isBusy ? "Undoing…" : ""}</p>
@@ -165,7 +169,7 @@ function Plan({ answer: { steps, notes } }: { answer: UndoAnswer }) {
         <li key={keyOf(step)}>
           <div class="time-row">
             <Badge tone={ACTIONS[step.action][0]}>{ACTIONS[step.action][1]}</Badge> <b>{fullName(step)}</b>
-            <span class="muted">undoes {step.users.join(", ")}</span>
+            {step.users.length > 0 && <span class="muted">undoes {step.users.join(", ")}</span>}
             {step.result !== "planned" && <Badge tone={step.result === "done" ? "good" : "bad"}>{step.result}</Badge>}
           </div>
           <Fields fields={step.fields} />

@@ -40,6 +40,7 @@ import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.UserInfo;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -50,6 +51,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Handles every request: authenticates and authorizes it, and calls the verb that serves it. */
@@ -76,6 +78,7 @@ final class ApiHandler {
     private final int maxBodyBytes;
     private final Connections connections;
     private final FlowControl flows;
+    private final Supplier<List<MetricSnapshot>> computed;
     private final @Nullable Auditor auditor;
     private final RequestMetrics metrics;
 
@@ -94,6 +97,7 @@ final class ApiHandler {
             int maxBodyBytes,
             Connections connections,
             FlowControl flows,
+            Supplier<List<MetricSnapshot>> computed,
             @Nullable Auditor auditor) {
         this.authenticator = authenticator;
         this.authorizer = authorizer;
@@ -110,6 +114,7 @@ final class ApiHandler {
         this.maxBodyBytes = maxBodyBytes;
         this.connections = connections;
         this.flows = flows;
+        this.computed = computed;
         this.auditor = auditor;
         this.metrics = new RequestMetrics(resources);
     }
@@ -338,7 +343,7 @@ final class ApiHandler {
         }
         if (info.path().equals("/metrics")) {
             requestContext.send(CompletableFuture.supplyAsync(
-                    () -> MetricsAnswer.ofControlNode(requestContext, flows.metrics()), workers));
+                    () -> MetricsAnswer.ofControlNode(requestContext, computed.get()), workers));
             return;
         }
         ObjectNode remote = info.path().startsWith("/apis/") ? remoteGroups.group(info.path()) : null;

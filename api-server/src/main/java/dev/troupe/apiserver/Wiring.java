@@ -21,6 +21,7 @@ import dev.troupe.apiserver.health.ComponentStatusVerb;
 import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.join.JoinEndpoint;
 import dev.troupe.apiserver.limit.Connections;
+import dev.troupe.apiserver.monitoring.VolumeCopyMetrics;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.apiserver.node.NodeClients;
 import dev.troupe.apiserver.proxy.ProxyTargets;
@@ -70,6 +71,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
@@ -267,6 +269,9 @@ final class Wiring {
                 settings.maxBodyBytes(),
                 connections,
                 flows,
+                () -> Stream.of(flows.metrics(), VolumeCopyMetrics.of(ports.feed(), ports.clock().instant()))
+                        .flatMap(List::stream)
+                        .toList(),
                 auditor);
     }
 

@@ -1,0 +1,35 @@
+package dev.troupe.apiserver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import org.junit.jupiter.api.Test;
+
+class VolumeCopyMetricsTest {
+    private static void copy(ServerFixture server, String name, String spec, String status) {
+        server.cluster.put(
+                VolumeCopy.key(name),
+                WrittenHistory.yaml("{spec: {claim: shop/data, nodeName: n2, %s}, status: {%s}}".formatted(spec, status)));
+    }
+
+    @Test
+    void hasOneSeriesForEachClaimPurposeAndNode() throws Exception {
+        try (ServerFixture server = new ServerFixture()) {
+            assertThat(server.get("/metrics").body()).doesNotContain("troupe_volume_");
+            copy(server, "a", "purpose: Standby, intervalSeconds: 10", "contentTime: '1970-01-01T00:01:00Z'");
+            copy(server, "b", "purpose: Standby, intervalSeconds: 20", "");
+            copy(server, "c", "purpose: Backup, intervalSeconds: 3600", "message: full");
+            copy(server, "d", "purpose: Snapshot", "phase: Lost");
+            copy(server, "e", "purpose: Snapshot, discard: true", "phase: Lost");
+
+            assertThat(server.get("/metrics").body().replace("claim=\"shop/data\",node=\"n2\",purpose=", ""))
+                    .contains(
+                            "troupe_volume_copy_content_timestamp_seconds{\"Standby\"} 60",
+                            "troupe_volume_copy_interval_seconds{\"Standby\"} 10",
+                            "troupe_volume_copy_too_old{\"Standby\"} 1",
+                            "troupe_volume_copy_too_old{\"Backup\"} 0",
+                            "troupe_volume_copy_failing{\"Backup\"} 1",
+                            "troupe_volume_lost_snapshots{\"Snapshot\"} 1");
+        }
+    }
+}
