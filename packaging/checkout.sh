@@ -39,6 +39,7 @@ nsenter util-linux util-linux
 catatonit catatonit catatonit'
 wireguard_programs='wg wireguard-tools wireguard-tools
 wireguard-go wireguard-go wireguard-go'
+volume_programs='mkfs.xfs xfsprogs xfsprogs'
 image_programs='busybox busybox-static busybox'
 lint_programs='npm npm nodejs-npm
 shellcheck shellcheck ShellCheck
@@ -46,6 +47,8 @@ shfmt shfmt shfmt'
 test_programs="$image_programs
 strace strace strace
 mkfs.ext4 e2fsprogs e2fsprogs
+$volume_programs
+restic restic restic
 git git git
 curl curl curl
 dpkg-deb dpkg dpkg
@@ -366,6 +369,7 @@ in_checkout() {
     up | kube | init | join | rejoin)
       # For init and join, the administrator installs the packages. The preflight checks report missing ones.
       case "$command" in up | kube) require "$runtime_programs" ;; esac
+      [ "$command" != up ] || (require "$volume_programs") || say "going on without xfsprogs, which copies of volumes need"
       build
       case " $* " in *" --dry-run "*) ;; *) train ;; esac
       ;;

@@ -63,6 +63,15 @@ public final class Archive implements AutoCloseable {
         this.folder = key.cluster() + '/';
     }
 
+    /** The backups of the cluster's volumes, which can be used until this is closed. */
+    public VolumeRepository volumes() {
+        return volumes(Optional.empty());
+    }
+
+    VolumeRepository volumes(Optional<Path> cache) {
+        return new VolumeRepository(store, new Restic(place, folder + VolumeRepository.FOLDER, key, cache));
+    }
+
     /** The full backups, sorted by time. */
     List<BackupFile> fulls() throws IOException {
         return list(BackupFile.FULL, "");

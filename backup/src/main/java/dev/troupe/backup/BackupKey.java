@@ -93,6 +93,11 @@ public final class BackupKey {
         return "# The key of the backups of the Troupe cluster " + cluster() + '\n' + identity + '\n';
     }
 
+    /** The line of a key file, which is also the password of the volumes' repository. */
+    String identity() {
+        return identity;
+    }
+
     /** Names the cluster's folder in a place. It does not reveal the key. */
     public String cluster() {
         try {

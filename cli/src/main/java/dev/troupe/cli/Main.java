@@ -3,9 +3,11 @@ package dev.troupe.cli;
 import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
+import dev.troupe.cli.command.BackupImportVolumeCommand;
 import dev.troupe.cli.command.BackupKeyCommand;
 import dev.troupe.cli.command.BackupListCommand;
 import dev.troupe.cli.command.BackupVerifyCommand;
+import dev.troupe.cli.command.BackupVolumesCommand;
 import dev.troupe.cli.command.ChangeAddressCommand;
 import dev.troupe.cli.command.ChangeEndpointCommand;
 import dev.troupe.cli.command.ChaosServeCommand;
@@ -91,7 +93,13 @@ public final class Main {
                         TrainCommand.class,
                         TrainRunCommand.class,
                         TrainClientCommand.class)
-                .extend(BackupCommand.class, BackupListCommand.class, BackupVerifyCommand.class, BackupKeyCommand.class)
+                .extend(
+                        BackupCommand.class,
+                        BackupListCommand.class,
+                        BackupVerifyCommand.class,
+                        BackupKeyCommand.class,
+                        BackupVolumesCommand.class,
+                        BackupImportVolumeCommand.class)
                 .extend(ChaosCommand.class, ChaosServeCommand.class, ChaosStopCommand.class)
                 .extend(ImageCommand.class, ImageMakeCommand.class)
                 .extend(UpgradeCommand.class, UpgradeFinishCommand.class, UpgradeSchemaCommand.class);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -116,6 +117,25 @@ final class S3Store implements Store {
         return profile.property("aws_session_token")
                 .<AwsCredentials>map(token -> AwsSessionCredentials.create(id, secret, token))
                 .orElseGet(() -> AwsBasicCredentials.create(id, secret));
+    }
+
+    /** With keys in its environment, restic asks no metadata service either. */
+    static Map<String, String> forRestic(S3Address address, Optional<Path> file, String folder) throws IOException {
+        AwsCredentials keys;
+        try {
+            keys = credentials(file);
+        } catch (SdkException e) {
+            throw new IOException(e.rawMessage(), e);
+        }
+        String amazon = "https://s3." + address.region() + ".amazonaws.com"
+                + (address.region().startsWith("cn-") ? ".cn" : "");
+        String server = address.endpoint().map(URI::toString).orElse(amazon).replaceAll("/+$", "");
+        return Map.of(
+                "RESTIC_REPOSITORY", "s3:" + server + '/' + address.bucket() + '/' + address.prefix() + folder,
+                "AWS_DEFAULT_REGION", address.region(),
+                "AWS_ACCESS_KEY_ID", keys.accessKeyId(),
+                "AWS_SECRET_ACCESS_KEY", keys.secretAccessKey(),
+                "AWS_SESSION_TOKEN", keys instanceof AwsSessionCredentials session ? session.sessionToken() : "");
     }
 
     @Override

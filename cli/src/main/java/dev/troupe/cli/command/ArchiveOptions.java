@@ -1,10 +1,12 @@
 package dev.troupe.cli.command;
 
+import com.typesafe.config.Config;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.client.command.LayoutOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -27,5 +29,16 @@ public final class ArchiveOptions {
 
     Optional<BackupSettings> node() {
         return PlaceOptions.node(where, machine.layout());
+    }
+
+    Optional<Config> nodeSettings() {
+        return PlaceOptions.settings(where, machine.layout());
+    }
+
+    /** The administrator's, of the node's cluster. */
+    Path kubeconfig() {
+        return PlaceOptions.isOfMachine(where, machine.layout())
+                ? machine.layout().adminConf()
+                : where.directory().kubeconfig();
     }
 }

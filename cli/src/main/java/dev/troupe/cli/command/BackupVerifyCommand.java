@@ -2,6 +2,8 @@ package dev.troupe.cli.command;
 
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
+import dev.troupe.backup.VolumeBackup;
+import dev.troupe.backup.VolumeRepository;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
 import dev.troupe.client.history.HistoryQuery;
@@ -13,8 +15,13 @@ import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,7 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = "Proves that a backup restores: restores it into a temporary database, decrypts its Secrets, and"
-                + " replays every object. Touches no cluster.",
+                + " replays every object. Also reads all backups of volumes. Touches no cluster.",
         footer = {"", Moment.HELP})
 public final class BackupVerifyCommand implements Callable<Integer> {
     @Parameters(
@@ -66,8 +73,28 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         try (Archive archive = options.open(source);
                 Download download = new Download(archive, moment)) {
             Download.Journal journal = download.journal(System.err::println);
-            return verify(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());
+            int code = verify(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());
+            verify(archive.volumes());
+            return code;
         }
+    }
+
+    private static void verify(VolumeRepository volumes) throws IOException {
+        List<VolumeBackup> backups = volumes.list();
+        if (backups.isEmpty()) {
+            System.out.println("there are no backups of volumes");
+            return;
+        }
+        System.err.println("reading the backups of volumes");
+        volumes.check();
+        Map<String, VolumeBackup> latest = new TreeMap<>();
+        backups.forEach(backup -> latest.put(backup.claim() + " (" + backup.volume() + ')', backup));
+        latest.forEach((name, backup) -> {
+            Duration age = Duration.between(backup.time(), Instant.now());
+            System.out.printf(
+                    "the volume of %s restores as it was at %s, %dh%02dm ago%n",
+                    name, backup.time().truncatedTo(ChronoUnit.SECONDS), age.toHours(), age.toMinutesPart());
+        });
     }
 
     private static int verify(Path file, Restoration.Options options, Optional<Path> secretsKey)

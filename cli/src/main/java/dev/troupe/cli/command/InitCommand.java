@@ -217,7 +217,8 @@ public final class InitCommand implements Callable<Integer> {
                 say(options.machine(), cluster.run(options, moment, System.out::println));
                 System.out.printf(
                         "%n%s%nMake sure that the former control nodes stay off, and delete them: kubectl delete node"
-                                + " NAME%n",
+                                + " NAME%nA volume with backups comes back on another node when you delete its Node, or"
+                                + " when its machine returns without it.%n",
                         cluster.adviceOnWorkers(options));
             });
         }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.command;
 
+import com.typesafe.config.Config;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupKey;
 import dev.troupe.backup.BackupSettings;
@@ -53,9 +54,19 @@ public final class PlaceOptions {
 
     /** The settings of this machine's control node, or of the first node of the local cluster. */
     static Optional<BackupSettings> node(DirectoryOption where, NodeDirectories machine) {
+        return settings(where, machine).map(BackupSettings::from);
+    }
+
+    /** The whole configuration of the {@link #node}. */
+    static Optional<Config> settings(DirectoryOption where, NodeDirectories machine) {
         ClusterDirectory local = where.directory();
-        boolean ofMachine = !where.isGiven() && Files.exists(machine.adminConf());
-        Path file = ofMachine ? machine.nodeConf() : local.node("node-1").resolve("node.conf");
-        return Files.isReadable(file) ? Optional.of(BackupSettings.from(NodeFile.settings(file))) : Optional.empty();
+        Path file = isOfMachine(where, machine)
+                ? machine.nodeConf()
+                : local.node("node-1").resolve("node.conf");
+        return Files.isReadable(file) ? Optional.of(NodeFile.settings(file)) : Optional.empty();
+    }
+
+    static boolean isOfMachine(DirectoryOption where, NodeDirectories machine) {
+        return !where.isGiven() && Files.exists(machine.adminConf());
     }
 }

@@ -18,6 +18,7 @@ import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.storage.backup.RestoredCluster;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ public final class BackupInitialization {
                 former.getString("troupe.machine.pod-subnet"));
         Initialization initialization = new Initialization(options, number, inherited(layout));
         restore(initialization.settings(), journal, moment, say);
+        RestoredCluster.record(layout.data(), journal.known());
         ExpectedJournal.expectAny(layout.pki());
         download.files().restoreTo(layout.config(), name -> !name.equals(ClusterFiles.NODE_CONF));
         return initialization.run(Instant.now());

@@ -1,0 +1,183 @@
+package dev.troupe.backup;
+
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.backup.store.Store;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The repository of restic with a cluster's volumes. Reading takes no lock, so it also works in a read-only target.
+ *
+ * <p>restic takes the end of its input for success, also if the producer was killed. A snapshot therefore counts only if a file
+ * beside the repository confirms it. A tag cannot do that: adding one needs a lock that any running backup prevents.
+ */
+public final class VolumeRepository {
+    static final String FOLDER = "volumes";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Duration LONGEST_CREATION = Duration.ofMinutes(10);
+    private static final Pattern NO_ROOM = Pattern.compile("(?i)no space left|quota|free drive|storage ?full");
+
+    /** Their ids must fit into a command line. */
+    private static final int MAX_FORGOTTEN = 2000;
+
+    private final Store store;
+    private final Restic restic;
+    private final String folder;
+    private final String confirmations;
+
+    VolumeRepository(Store store, Restic restic) {
+        this.store = store;
+        this.restic = restic;
+        this.folder = restic.folder();
+        this.confirmations = folder + "-complete";
+    }
+
+    /** @throws IOException if the target is away, or has only the remains of a repository */
+    boolean exists() throws IOException {
+        boolean wasUsed = !store.list(confirmations, "").isEmpty()
+                || !store.list(folder + "/snapshots", "").isEmpty();
+        boolean exists = store.list(folder, "").contains("config");
+        if (wasUsed && !exists) {
+            throw new IOException(folder + "/config is missing in " + restic.place() + ", so the backups of volumes"
+                    + " cannot be read. Bring it back, or move " + folder + " and " + confirmations + " away");
+        }
+        return exists;
+    }
+
+    /**
+     * Two runs of {@code restic init} at once would leave keys that do not fit. So each node first announces itself, and
+     * goes on only if it sees no other.
+     *
+     * @param empty a file without content
+     */
+    void create(Path empty, Instant now) throws IOException {
+        String announcements = folder + "-init";
+        String own = now.getEpochSecond() + "-" + UUID.randomUUID();
+        store.put(announcements + '/' + own, empty);
+        try {
+            for (String other : store.list(announcements, "")) {
+                if (!other.equals(own) && isRecent(other, now)) {
+                    throw new IOException("another control node is creating " + folder + " in " + restic.place());
+                }
+            }
+            if (!exists()) {
+                for (String ofInterruptedRun : store.list(folder + "/keys", "")) {
+                    store.delete(folder + "/keys/" + ofInterruptedRun);
+                }
+                restic.run(List.of("init"));
+            }
+        } finally {
+            store.delete(announcements + '/' + own);
+        }
+    }
+
+    private static boolean isRecent(String announcement, Instant now) {
+        String seconds = announcement.replaceFirst("-.*", "");
+        return seconds.matches("\\d{1,12}")
+                && Math.abs(now.getEpochSecond() - Long.parseLong(seconds)) < LONGEST_CREATION.toSeconds();
+    }
+
+    /** @param empty a file without content */
+    void add(VolumeCopy copy, Path file, Instant time, Path empty) throws IOException {
+        String run = UUID.randomUUID().toString();
+        List<String> arguments = List.of(
+                "backup",
+                "--quiet",
+                "--force",
+                "--stdin",
+                "--stdin-filename=" + Restic.ARCHIVE,
+                "--host=" + copy.node(),
+                "--time=" + TIME.format(time),
+                "--tag=" + VolumeBackup.tags(copy, Files.size(file), run));
+        try {
+            restic.pack(file, arguments);
+        } catch (IOException e) {
+            if (NO_ROOM.matcher(Failures.text(e)).find()) {
+                giveRoomBack(e);
+            }
+            throw e;
+        }
+        store.put(confirmations + '/' + run, empty);
+    }
+
+    /** The parts of a backup that did not fit must not stop the backups of objects. */
+    private void giveRoomBack(IOException failure) {
+        try {
+            restic.run(List.of("prune", "--quiet", "--max-repack-size=0"));
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** The complete backups, sorted by time. Without a repository it does not need restic. */
+    public List<VolumeBackup> list() throws IOException {
+        return all().stream().filter(VolumeBackup::isComplete).toList();
+    }
+
+    private List<VolumeBackup> all() throws IOException {
+        if (!exists()) {
+            return List.of();
+        }
+        Set<String> complete = Set.copyOf(store.list(confirmations, ""));
+        return Json.read(restic.run(List.of("snapshots", "--no-lock", "--json")))
+                .valueStream()
+                .flatMap(snapshot -> VolumeBackup.of(snapshot, complete).stream())
+                .sorted(Comparator.comparing(VolumeBackup::time))
+                .toList();
+    }
+
+    /** Writes a backup into a new sparse file, and onto the disk. A failure leaves no file. */
+    public void read(VolumeBackup backup, Path file) throws IOException {
+        try {
+            restic.unpack(file, List.of("dump", "--no-lock", backup.snapshot(), '/' + Restic.ARCHIVE));
+            try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                if (written.size() != backup.sizeBytes()) {
+                    throw new IOException("the backup " + backup.id() + " has " + written.size() + " bytes instead of "
+                            + backup.sizeBytes());
+                }
+                written.force(true);
+            }
+        } catch (IOException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        }
+    }
+
+    /** Reads all data, and compares it with its checksums. */
+    public void check() throws IOException {
+        restic.run(List.of("check", "--no-lock", "--quiet", "--read-data"));
+    }
+
+    /** Deletes what the states from a time on do not need. It fails while another node makes a backup. */
+    void expire(Instant from) throws IOException {
+        List<VolumeBackup> expired =
+                VolumeBackup.expired(all(), from).stream().limit(MAX_FORGOTTEN).toList();
+        if (expired.isEmpty()) {
+            return;
+        }
+        List<String> arguments = new ArrayList<>(List.of("forget", "--quiet", "--prune"));
+        expired.forEach(backup -> arguments.add(backup.snapshot()));
+        restic.run(arguments);
+        for (VolumeBackup backup : expired) {
+            store.delete(confirmations + '/' + backup.run());
+        }
+    }
+}

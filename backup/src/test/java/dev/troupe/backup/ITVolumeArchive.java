@@ -1,0 +1,197 @@
+package dev.troupe.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.backup.store.BackupPlace;
+import dev.troupe.backup.store.Store;
+import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.process.Programs;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.pki.CaFiles;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.testkit.ManualClock;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Volumes in a backup target, with the real restic. */
+class ITVolumeArchive {
+    /** Reading its holes would take many minutes. */
+    private static final long SIZE = 1L << 40;
+
+    private static final Instant FIRST = ManualClock.START.plusMillis(123);
+
+    private final ManualClock clock = new ManualClock();
+    private Path folder;
+    private Path target;
+    private BackupKey key;
+
+    @BeforeEach
+    void makeKey(@TempDir Path temporary) throws IOException {
+        folder = temporary;
+        target = Files.createDirectory(folder.resolve("the target"));
+        key = BackupKey.random();
+        Files.writeString(folder.resolve(CaFiles.BACKUP_KEY), key.text());
+    }
+
+    private VolumeArchive archive(BackupPlace place) {
+        BackupSettings.Node node = new BackupSettings.Node("a", folder.resolve("data"), folder, folder);
+        Duration day = Duration.ofDays(1);
+        return VolumeArchives.of(new BackupSettings(Optional.of(place), day, day, day, false, node), clock)
+                .orElseThrow();
+    }
+
+    private void addFull(BackupPlace place) throws IOException {
+        try (Store store = place.open()) {
+            String name = key.cluster() + '/' + new BackupFile(clock.instant(), 0, 1).path();
+            store.put(name, Files.writeString(folder.resolve("full"), "objects"));
+        }
+    }
+
+    private static VolumeCopy copy(String volume, String backup) {
+        ObjectNode copy =
+                VolumeCopy.draft("c", VolumeCopy.Purpose.BACKUP, "a", volume, "shop/db", VolumeForm.FILE_SYSTEM);
+        Json.child(copy, "spec").putObject("source").put("backup", backup);
+        return new VolumeCopy(copy);
+    }
+
+    private Path content(long mark) throws IOException {
+        Path path = folder.resolve("content");
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength(SIZE);
+            file.seek(SIZE / 2);
+            file.writeLong(mark);
+        }
+        return path;
+    }
+
+    private static long mark(Path path) throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            assertThat(file.length()).isEqualTo(SIZE);
+            file.seek(SIZE / 2);
+            return file.readLong();
+        }
+    }
+
+    @Test
+    void aDirectoryKeepsAndExpiresBackups() throws IOException {
+        BackupPlace place = BackupPlace.of(target);
+        VolumeArchive volumes = archive(place);
+        addFull(place);
+        volumes.store(copy("pv", ""), content(1), FIRST);
+        volumes.store(copy("pv", ""), content(2), FIRST.plusSeconds(1));
+        Path fetched = folder.resolve("a & b");
+        try (Archive archive = new Archive(place, key)) {
+            String first = archive.volumes().list().getFirst().id();
+            assertThat(volumes.fetch(copy("pv", first), fetched)).isEqualTo(FIRST);
+            assertThat(mark(fetched)).isEqualTo(1);
+            assertThatThrownBy(() -> volumes.fetch(copy("other", first), folder.resolve("none")))
+                    .hasMessageContaining("has no backup " + first + " of the volume other");
+
+            clock.advance(Duration.ofDays(1));
+            addFull(place);
+            clock.advance(Duration.ofDays(2));
+            archive.expire(clock.instant());
+            // tar fails in this directory, and restic stores what it has got.
+            Path unreadable = Files.createDirectory(folder.resolve("unreadable"));
+            Files.createSymbolicLink(unreadable.resolve("link"), Path.of("missing"));
+            assertThatThrownBy(() -> volumes.store(copy("pv", ""), unreadable, clock.instant()))
+                    .hasMessageContaining("tar: ");
+            List<VolumeBackup> left = archive.volumes().list();
+            assertThat(left).extracting(VolumeBackup::time).containsExactly(FIRST.plusSeconds(1));
+            assertThat(mark(readAsTheManualSays(left.getFirst().id()))).isEqualTo(2);
+        }
+        findsDamage(place);
+
+        FileTrees.delete(target.resolve(key.cluster()));
+        assertThatThrownBy(() -> volumes.store(copy("pv", ""), fetched, FIRST)).hasMessageContaining("mount it");
+        addFull(place);
+        assertThatThrownBy(() -> volumes.store(copy("pv", ""), fetched, FIRST)).hasMessageContaining("have vanished");
+        assertThat(target.resolve(key.cluster()).resolve("volumes")).doesNotExist();
+    }
+
+    private Path readAsTheManualSays(String id) throws IOException {
+        String page = Files.readString(Path.of("../docs/reference/backup-format.md"));
+        String commands = page.split("```sh\n", -1)[1].split("```", -1)[0];
+        String script = commands.replace("/mnt/backups/CLUSTER", "'" + target.resolve(key.cluster()) + "'")
+                .replace(" ID ", ' ' + id + ' ');
+        ProcessBuilder shell = Programs.local("bash", "-eo", "pipefail", "-c", script);
+        shell.environment().put("RESTIC_CACHE_DIR", folder.resolve("cache").toString());
+        Subprocess.Result result = Subprocess.run(shell.directory(folder.toFile()), "", Duration.ofMinutes(2));
+        assertThat(result.exitCode()).as(result.said()).isZero();
+        return folder.resolve("volume");
+    }
+
+    private void findsDamage(BackupPlace place) throws IOException {
+        try (Archive archive = new Archive(place, key)) {
+            archive.volumes().check();
+            String data = target.resolve(key.cluster()).resolve("volumes/data").toString();
+            for (String pack : Subprocess.output("find", data, "-type", "f").lines().toList()) {
+                byte[] bytes = Files.readAllBytes(Path.of(pack));
+                bytes[0] ^= 1;
+                Files.delete(Path.of(pack));
+                Files.write(Path.of(pack), bytes);
+            }
+            assertThatThrownBy(archive.volumes()::check).hasMessageStartingWith("restic check failed");
+        }
+    }
+
+    @Test
+    void aSnapshotThatIsNotConfirmedDoesNotCountAndExpiresNothing() {
+        VolumeBackup old = backup("pv", 1, true);
+        VolumeBackup needed = backup("pv", 2, true);
+        List<VolumeBackup> all = List.of(backup("deleted", 0, true), old, needed, backup("pv", 3, false));
+
+        assertThat(VolumeBackup.expired(all, FIRST.plusSeconds(9))).containsExactly(old);
+        assertThat(VolumeBackup.expired(all, FIRST.plusSeconds(1))).isEmpty();
+    }
+
+    private static VolumeBackup backup(String volume, int second, boolean isConfirmed) {
+        ObjectNode snapshot =
+                Json.object().put("id", "0").put("time", FIRST.plusSeconds(second).toString());
+        List.of(VolumeBackup.tags(copy(volume, ""), 1, "f").split(",", -1)).forEach(snapshot.putArray("tags")::add);
+        return VolumeBackup.of(snapshot, isConfirmed ? Set.of("f") : Set.of()).orElseThrow();
+    }
+
+    @Test
+    void onlyOneNodeCreatesTheRepository() throws IOException {
+        BackupPlace place = BackupPlace.of(target);
+        addFull(place);
+        Path announcements = Files.createDirectory(target.resolve(key.cluster()).resolve("volumes-init"));
+        Files.createFile(announcements.resolve(clock.instant().getEpochSecond() + "-other"));
+
+        assertThatThrownBy(() -> archive(place).store(copy("pv", ""), content(1), FIRST))
+                .hasMessageStartingWith("another control node is creating");
+    }
+
+    @Test
+    void aBucketKeepsBackups() throws IOException {
+        try (S3Server server = new S3Server(folder)) {
+            BackupPlace place = server.place("bucket");
+            VolumeArchive volumes = archive(place);
+            addFull(place);
+            volumes.store(copy("pv", ""), content(7), FIRST);
+
+            assertThat(volumes.fetch(copy("pv", "latest"), folder.resolve("back")))
+                    .isEqualTo(FIRST);
+            assertThat(mark(folder.resolve("back"))).isEqualTo(7);
+            server.useSecret("wrong");
+            assertThatThrownBy(() -> volumes.store(copy("pv", ""), content(8), FIRST))
+                    .hasMessageContaining("403");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dev.troupe.storage.backup;
+
+import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What backups need to know of a Node.
+ *
+ * @param awaySince when the controller first saw that it is not ready; null while it is
+ */
+record BackupNode(
+        String name,
+        String hostname,
+        boolean canCopy,
+        boolean hasArchive,
+        boolean isFenced,
+        @Nullable Instant awaySince) {
+    private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
+
+    /** A restart is no reason to give its backups to another node. */
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    static BackupNode of(StoredObject object, @Nullable BackupNode before, Instant now) {
+        NodeView node = object.asNode();
+        boolean isReady = node.status().isReady();
+        boolean canCopy = ClusterVersion.of(node).has(ClusterFeature.VOLUME_COPIES);
+        Instant since = before == null || before.awaySince == null ? now : before.awaySince;
+        return new BackupNode(
+                object.key().name(),
+                VolumeHome.hostname(object.view()),
+                canCopy,
+                canCopy && node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"),
+                !isReady
+                        && node.spec().taints().stream()
+                                .anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE)),
+                isReady ? null : since);
+    }
+
+    boolean isReady() {
+        return awaySince == null;
+    }
+
+    boolean canBegin() {
+        return hasArchive && isReady();
+    }
+
+    boolean canGoOn(Instant now) {
+        return hasArchive && !isFenced && (awaySince == null || now.isBefore(awaySince.plus(PATIENCE)));
+    }
+}

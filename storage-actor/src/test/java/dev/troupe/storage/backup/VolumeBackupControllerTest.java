@@ -1,0 +1,220 @@
+package dev.troupe.storage.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
+import dev.troupe.testkit.RecordedEvents;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VolumeBackupControllerTest {
+    private static final ResourceKey VOLUME = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, "pv");
+    private static final ResourceKey CLAIM = new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, "default", "db");
+
+    private final ActorTestKit testKit = ActorTestKit.create();
+    private final ManualClock clock = new ManualClock();
+    private final InMemoryCluster cluster = new InMemoryCluster(clock);
+    private final RecordedEvents events = new RecordedEvents();
+    private Path data;
+
+    @BeforeEach
+    void volumeOnAWorker(@TempDir Path folder) {
+        data = folder;
+        node("c1", true, true);
+        node("w1", false, true);
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "local.troupe.dev",
+             "metadata": {"name": "standard", "annotations": {"local.troupe.dev/backup": "1h"}}}""");
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "db"},
+             "spec": {"volumeName": "pv"}}""");
+        volumeOn("w1");
+    }
+
+    @AfterEach
+    void stop() {
+        testKit.shutdownTestKit();
+    }
+
+    private void start() {
+        Controller.Context context = new Controller.Context(cluster, cluster, events, clock);
+        testKit.spawn(VolumeBackupController.create(context, RestoredCluster.revision(data)));
+    }
+
+    private void startFromBackup() throws IOException {
+        cluster.put(VolumeCopy.draft("backup-1-a", Purpose.BACKUP, "c1", "pv", "default/db", VolumeForm.DIRECTORY));
+        RestoredCluster.record(data, cluster.head());
+        cluster.skipToNextEra();
+        node("c1", true, true);
+        start();
+    }
+
+    private void put(String json) {
+        cluster.put((ObjectNode) Json.read(json));
+    }
+
+    private void node(String name, boolean hasArchive, boolean isReady) {
+        put("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "annotations": {"local.troupe.dev/archive": "%s"}},
+             "status": {"declaredFeatures": ["%s"], "conditions": [{"type": "Ready", "status": "%s"}]}}""".formatted(
+                        name, hasArchive, String.join("\",\"", ClusterVersion.NODE_FEATURES), isReady ? "True" : "Unknown"));
+    }
+
+    private void volumeOn(String node) {
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolume",
+             "metadata": {"name": "pv", "annotations": {"local.troupe.dev/content": "created"}},
+             "spec": {"storageClassName": "standard", "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"],
+              "csi": {"driver": "local.troupe.dev", "volumeHandle": "pv"},
+              "claimRef": {"namespace": "default", "name": "db", "uid": "%s"},
+              "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+               {"key": "kubernetes.io/hostname", "operator": "In", "values": ["%s"]}]}]}}}}""".formatted(cluster.existing(CLAIM).header().uid(), node));
+    }
+
+    private void policy(String value) {
+        cluster.edit(
+                CLAIM,
+                claim -> Json.child(Json.child(claim, "metadata"), "annotations")
+                        .put(VolumePolicy.BACKUP, value));
+    }
+
+    private List<VolumeCopy> copies() {
+        return cluster.committed(Resources.VOLUME_COPIES).stream()
+                .map(object -> new VolumeCopy(object.view()))
+                .toList();
+    }
+
+    private List<VolumeCopy> live() {
+        return copies().stream().filter(copy -> !copy.isToBeDiscarded()).toList();
+    }
+
+    private void awaitLive(String... expected) {
+        await().untilAsserted(() -> assertThat(live())
+                .map(copy -> (copy.purpose() + " " + copy.node() + ' ' + copy.sourceNode()).strip())
+                .containsExactly(expected));
+    }
+
+    private void report(VolumeCopy copy, String field, String value) {
+        cluster.edit(
+                VolumeCopy.key(copy.name()), tree -> Json.child(tree, "status").put(field, value));
+    }
+
+    private StoredObject awaitRestoration() {
+        await().until(() -> cluster.existing(VOLUME)
+                        .metadata()
+                        .annotation(BackupPlan.IN_DOUBT)
+                        .isEmpty()
+                && cluster.committed(Resources.VOLUME_OPERATIONS).size() == 1);
+        awaitLive();
+        return cluster.committed(Resources.VOLUME_OPERATIONS).getFirst();
+    }
+
+    @Test
+    void theOrderFollowsTheVolumeAndItsPolicy() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        VolumeCopy first = live().getFirst();
+        assertThat(first.interval()).hasHours(1);
+
+        policy("daily");
+        node("w2", false, true);
+        volumeOn("w2");
+        awaitLive("BACKUP c1 w2");
+        assertThat(copies()).map(VolumeCopy::name).containsExactly(first.name());
+
+        policy("off");
+        awaitLive();
+        report(first, "phase", "Discarded");
+        await().until(() -> copies().isEmpty());
+        policy("5m");
+        awaitLive("BACKUP c1 w2");
+        assertThat(live().getFirst().name()).isNotEqualTo(first.name());
+
+        node("c2", true, true);
+        volumeOn("c2");
+        awaitLive("BACKUP c2 c2");
+        cluster.remove(VOLUME);
+        awaitLive();
+    }
+
+    @Test
+    void anotherNodeTakesOverFromOneThatStaysAway() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        node("c1", true, false);
+        node("c2", true, true);
+
+        await().until(() -> {
+            clock.advance(Duration.ofMinutes(1));
+            policy("1h");
+            policy("2h");
+            return live().stream().allMatch(copy -> copy.node().equals("c2"));
+        });
+        awaitLive("BACKUP c2 w1");
+    }
+
+    @Test
+    void anOldBackupIsReportedWithItsCause() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        report(live().getFirst(), "message", "the target is full");
+        clock.advance(Duration.ofHours(4));
+        policy("1h");
+
+        await().untilAsserted(() -> assertThat(events.messages("BackupTooOld"))
+                .containsExactly("node c1 has made no backup of the volume yet: the target is full"));
+    }
+
+    @Test
+    void aMachineThatHasSurvivedKeepsItsVolume() throws IOException {
+        startFromBackup();
+        awaitLive("FORMER w1");
+        report(live().getFirst(), "phase", "Ready");
+
+        awaitLive("BACKUP c1 w1");
+        assertThat(copies()).noneMatch(copy -> copy.purpose() == Purpose.FORMER);
+        assertThat(cluster.committed(Resources.VOLUME_OPERATIONS)).isEmpty();
+    }
+
+    @Test
+    void aMachineWithoutTheVolumeGetsItBackBeforeTheNextBackup() throws IOException {
+        startFromBackup();
+        awaitLive("FORMER w1");
+        report(live().getFirst(), "phase", "Lost");
+
+        StoredObject operation = awaitRestoration();
+        cluster.edit(operation.key(), tree -> Json.child(tree, "status").put("phase", "Succeeded"));
+        awaitLive("BACKUP c1 w1");
+    }
+
+    @Test
+    void theVolumeOfADeletedNodeIsRestored() throws IOException {
+        node("w1", false, false);
+        startFromBackup();
+        awaitLive("FORMER w1");
+        assertThat(cluster.committed(Resources.VOLUME_OPERATIONS)).isEmpty();
+        cluster.remove(ResourceKey.clusterScoped(Resources.NODES, "w1"));
+
+        assertThat(awaitRestoration().view().path("spec").toString()).contains("\"Restore\"", "\"db\"");
+    }
+}
