@@ -87,6 +87,16 @@ roles:
       - read extensions deployments,deployments/scale,deployments/status,daemonsets,daemonsets/status
       - read extensions replicasets,replicasets/scale,replicasets/status,replicationcontrollers/scale
       - read extensions ingresses,ingresses/status,networkpolicies
+  system:troupe:edit-volumes:
+    addsTo: edit
+    rules:
+      - write snapshot.storage.k8s.io volumesnapshots
+      - create,delete troupe.dev volumeoperations
+  system:troupe:view-volumes:
+    addsTo: view
+    rules:
+      - read snapshot.storage.k8s.io volumesnapshots
+      - read troupe.dev volumeoperations
 
   # As metrics-server's.
   system:aggregated-metrics-reader:
@@ -283,7 +293,36 @@ roles:
       - read core nodes
       - read storage.k8s.io storageclasses
       - create,patch,update core,events.k8s.io events
+      - read,create troupe.dev volumecopies
+      - read snapshot.storage.k8s.io volumesnapshots,volumesnapshotcontents
     accounts: [kube-system/persistent-volume-binder]
+  system:controller:snapshot-api-controller:
+    rules:
+      - read,create apiextensions.k8s.io customresourcedefinitions
+      - read,create snapshot.storage.k8s.io volumesnapshotclasses
+    accounts: [kube-system/snapshot-api-controller]
+  system:controller:volume-snapshot-controller:
+    rules:
+      - read core nodes,persistentvolumes
+      - read,patch core persistentvolumeclaims
+      - read storage.k8s.io storageclasses
+      - read snapshot.storage.k8s.io volumesnapshotclasses
+      - read,patch snapshot.storage.k8s.io volumesnapshots,volumesnapshots/status,volumesnapshotcontents/status
+      - read,create,patch,delete snapshot.storage.k8s.io volumesnapshotcontents
+      - read,create,patch,delete troupe.dev volumecopies
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/volume-snapshot-controller]
+  system:controller:snapshot-schedule-controller:
+    rules:
+      - read core nodes,persistentvolumeclaims
+      - read,patch core persistentvolumes
+      - read storage.k8s.io storageclasses
+      - read apiextensions.k8s.io customresourcedefinitions
+      - read snapshot.storage.k8s.io volumesnapshotcontents
+      - read,create,delete snapshot.storage.k8s.io volumesnapshots
+      - read troupe.dev volumecopies,volumeoperations
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/snapshot-schedule-controller]
   system:controller:attachdetach-controller:
     rules:
       - read core nodes,pods,persistentvolumes,persistentvolumeclaims
@@ -299,6 +338,27 @@ roles:
       - read,create core persistentvolumeclaims
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/ephemeral-volume-controller]
+  system:controller:volume-backup-controller:
+    rules:
+      - read core nodes,persistentvolumeclaims
+      - read,patch core persistentvolumes
+      - read storage.k8s.io storageclasses
+      - read,create,patch,delete troupe.dev volumecopies
+      - read,create troupe.dev volumeoperations
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/volume-backup-controller]
+  system:controller:volume-operation-controller:
+    rules:
+      - read,create,patch,delete troupe.dev volumeoperations,volumecopies
+      - patch troupe.dev volumeoperations/status
+      - read,patch core persistentvolumes
+      - read,patch,delete core pods
+      - read core nodes,namespaces,persistentvolumeclaims
+      - read storage.k8s.io storageclasses
+      - read,create snapshot.storage.k8s.io volumesnapshots
+      - read snapshot.storage.k8s.io volumesnapshotcontents
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/volume-operation-controller]
   system:controller:pv-protection-controller:
     rules:
       - read,update,patch core persistentvolumes

@@ -31,6 +31,7 @@ import dev.troupe.scheduler.Rebalancer;
 import dev.troupe.scheduler.Scheduler;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.scheduler.TaintEviction;
+import dev.troupe.scheduler.plan.Relocation;
 import dev.troupe.service.allocator.ServiceAllocationRepairer;
 import dev.troupe.service.allocator.ServiceCidrController;
 import dev.troupe.service.bgp.BgpPeerStatusController;
@@ -43,13 +44,20 @@ import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.serviceaccount.RootCaPublisher;
 import dev.troupe.serviceaccount.TokenIssuer;
 import dev.troupe.serviceaccount.TokenSecretController;
+import dev.troupe.storage.backup.RestoredCluster;
+import dev.troupe.storage.backup.VolumeBackupController;
 import dev.troupe.storage.binder.EphemeralVolumeController;
 import dev.troupe.storage.binder.PersistentVolumeBinder;
 import dev.troupe.storage.binder.VolumeAttachmentController;
 import dev.troupe.storage.binder.VolumeProtection;
+import dev.troupe.storage.operation.VolumeOperationController;
+import dev.troupe.storage.snapshot.SnapshotApiController;
+import dev.troupe.storage.snapshot.SnapshotController;
+import dev.troupe.storage.snapshot.SnapshotScheduleController;
 import dev.troupe.workload.claim.DeviceTaintEviction;
 import dev.troupe.workload.claim.ResourceClaimController;
 import dev.troupe.workload.job.OrphanedJobPods;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -114,9 +122,18 @@ public final class SingletonTable {
                 row("persistent-volume-binder", PLANS, this::binder),
                 row("ephemeral-volume", PLANS, EphemeralVolumeController::create),
                 row("volume-protection", PLANS, VolumeProtection::create),
+                row("volume-operations", PLANS, context -> VolumeOperationController.create(context, Relocation::obstacles))
+                        .since(ClusterFeature.VOLUME_COPIES),
                 row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
                 row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),
                 row("terminated-pods", SIMULATOR, context -> TerminatedPods.create(context, config)),
+                row("volume-backup", CLUSTER_ONLY, this::volumeBackups).since(ClusterFeature.VOLUME_COPIES),
+                row("snapshot-api", CLUSTER_ONLY, SnapshotApiController::create)
+                        .since(ClusterFeature.VOLUME_COPIES)
+                        .onlyIf(config.getBoolean(SnapshotApiController.ENABLED)),
+                row("volume-snapshots", PLANS, SnapshotController::create).since(ClusterFeature.VOLUME_COPIES),
+                row("snapshot-schedules", CLUSTER_ONLY, SnapshotScheduleController::create)
+                        .since(ClusterFeature.VOLUME_COPIES),
                 row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
                 row(
                         "controller-activator",
@@ -204,6 +221,11 @@ public final class SingletonTable {
                 context,
                 isDefault ? null : config.getDuration(KeepTimes.VOLUMES),
                 config.getString("troupe.machine.name"));
+    }
+
+    private Behavior<?> volumeBackups(Controller.Context context) {
+        Path data = Path.of(config.getString("troupe.machine.data"));
+        return VolumeBackupController.create(context, RestoredCluster.revision(data));
     }
 
     private Supplier<String> authority(Controller.Context context) {

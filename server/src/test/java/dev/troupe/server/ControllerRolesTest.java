@@ -65,6 +65,11 @@ class ControllerRolesTest {
             Map.entry("GarbageCollector", List.of("system:controller:generic-garbage-collector")),
             Map.entry("PersistentVolumeBinder", List.of("system:controller:persistent-volume-binder")),
             Map.entry("VolumeAttachmentController", List.of("system:controller:attachdetach-controller")),
+            Map.entry("VolumeBackupController", List.of("system:controller:volume-backup-controller")),
+            Map.entry("SnapshotApiController", List.of("system:controller:snapshot-api-controller")),
+            Map.entry("SnapshotController", List.of("system:controller:volume-snapshot-controller")),
+            Map.entry("SnapshotScheduleController", List.of("system:controller:snapshot-schedule-controller")),
+            Map.entry("VolumeOperationController", List.of("system:controller:volume-operation-controller")),
             Map.entry("EphemeralVolumeController", List.of("system:controller:ephemeral-volume-controller")),
             Map.entry(
                     "VolumeProtection",

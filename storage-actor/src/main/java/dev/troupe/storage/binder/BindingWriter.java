@@ -117,7 +117,11 @@ final class BindingWriter {
     }
 
     CompletionStage<ReconcileResult> create(ObjectNode pod) {
-        return ReconcileResult.of(writer.create(HelperPods.key(pod), pod));
+        return create(HelperPods.key(pod), pod);
+    }
+
+    CompletionStage<ReconcileResult> create(ResourceKey key, ObjectNode object) {
+        return ReconcileResult.of(writer.create(key, object));
     }
 
     /** Makes an empty volume available. */

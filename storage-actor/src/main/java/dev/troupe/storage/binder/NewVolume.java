@@ -11,6 +11,7 @@ import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 
 /** The PersistentVolumes of the built-in provisioners. */
 final class NewVolume {
@@ -22,9 +23,14 @@ final class NewVolume {
     }
 
     /** A volume on one node, which creates the folder when the first pod mounts it. */
-    static ObjectNode local(Claim claim, StorageClass storageClass, String hostname, SizeLimit sizeLimit) {
+    static ObjectNode local(
+            Claim claim, StorageClass storageClass, String hostname, SizeLimit sizeLimit, boolean isPooled) {
         ObjectNode volume = volume(claim, storageClass, LocalVolumes.DRIVER);
-        Json.child(Json.child(volume, "metadata"), "annotations").put(VolumeContent.KEY, VolumeContent.NEW);
+        ObjectNode annotations = Json.child(Json.child(volume, "metadata"), "annotations");
+        annotations.put(VolumeContent.KEY, VolumeContent.NEW);
+        if (isPooled) {
+            annotations.put(VolumeHome.POOL, "true");
+        }
         ObjectNode spec = Json.child(volume, "spec");
         spec.putObject("csi")
                 .put("driver", LocalVolumes.DRIVER)

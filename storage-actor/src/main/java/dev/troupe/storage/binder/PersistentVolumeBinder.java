@@ -20,11 +20,17 @@ import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.storage.plan.VolumeHolder;
+import dev.troupe.storage.snapshot.FeedObjects;
+import dev.troupe.storage.snapshot.plan.CopySteps;
+import dev.troupe.storage.snapshot.plan.DataSource;
+import dev.troupe.storage.snapshot.plan.SnapshotView;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -49,10 +55,13 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     private final Map<String, StorageClass> classes = new HashMap<>();
     private final Map<String, StorageNode> nodes = new TreeMap<>();
 
+    /** The claims that wait for the content of a snapshot or of another claim. */
+    private final Set<ResourceKey> unfilled = new HashSet<>();
+
     private PersistentVolumeBinder(Controller.Context context, @Nullable Duration keep, Supplier<Duration> others) {
         this.writer = new BindingWriter(context);
         this.helpers = new HelperPods(context.clock(), writer);
-        this.provisioner = new VolumeProvisioner(writer, helpers, nodes);
+        this.provisioner = new VolumeProvisioner(writer, helpers, nodes, new FeedObjects(context.feed(), _ -> {}));
         this.kept = new KeptVolumes(context, writer, keep, others);
         this.reclaimer = new VolumeReclaimer(writer, helpers, kept);
     }
@@ -80,6 +89,8 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
                 FeedFilter.of(Resources.STORAGE_CLASSES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUME_CLAIMS),
+                FeedFilter.of(Resources.VOLUME_COPIES).matching(CopySteps::isOwn),
+                FeedFilter.of(SnapshotView.RESOURCE),
                 HelperPods.watched());
     }
 
@@ -110,6 +121,7 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
             }
             case Resources.PERSISTENT_VOLUMES -> volumeChanged(object, deleted, queue);
             case Resources.PODS -> helperChanged(helpers.changed(object, deleted), queue);
+            case Resources.VOLUME_COPIES, SnapshotView.RESOURCE -> unfilled.forEach(queue);
             default -> claimChanged(object, deleted, queue);
         }
     }
@@ -129,6 +141,7 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
             queueClaim(before, queue);
         }
         queueClaim(volume, queue);
+        unfilled.forEach(queue);
         if (deleted) {
             kept.forget(volume);
         } else if (volume.claim() == null && volume.phase().equals("Available")) {
@@ -150,6 +163,11 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     private void claimChanged(StoredObject object, boolean deleted, Consumer<ResourceKey> queue) {
         queue.accept(object.key());
         Claim claim = Claim.of(object);
+        unfilled.remove(object.key());
+        if (!deleted && !claim.bound() && DataSource.named(object).isPresent()) {
+            unfilled.add(object.key());
+        }
+        unfilled.forEach(queue);
         if (deleted) {
             claims.remove(object.key());
             kept.claimDeleted(claim, volumes.get(claim.volumeName()));

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.NfsVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
+import dev.troupe.storage.snapshot.plan.DataSource;
+import dev.troupe.storage.snapshot.plan.ScheduleSteps;
+import dev.troupe.storage.snapshot.plan.StorageObjects;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +25,16 @@ final class VolumeProvisioner {
     private final BindingWriter writer;
     private final HelperPods helpers;
     private final Map<String, StorageNode> nodes;
+    private final StorageObjects objects;
+    private final FilledVolumes filled;
 
     /** @param nodes the current nodes, which the binder updates */
-    VolumeProvisioner(BindingWriter writer, HelperPods helpers, Map<String, StorageNode> nodes) {
+    VolumeProvisioner(BindingWriter writer, HelperPods helpers, Map<String, StorageNode> nodes, StorageObjects objects) {
         this.writer = writer;
         this.helpers = helpers;
         this.nodes = nodes;
+        this.objects = objects;
+        this.filled = new FilledVolumes(writer, objects);
     }
 
     CompletionStage<ReconcileResult> provision(Claim claim, @Nullable StorageClass storageClass) {
@@ -43,9 +52,13 @@ final class VolumeProvisioner {
         if (!isLocal && !provisioner.equals(NfsVolumes.PROVISIONER)) {
             return writer.awaitProvisioner(claim, provisioner);
         }
-        String obstacle = obstacle(claim);
+        Optional<ResourceKey> source = isLocal ? DataSource.named(claim.object()) : Optional.empty();
+        String obstacle = obstacle(claim, source.isPresent());
         if (!obstacle.isEmpty()) {
             return failed(claim, failure(storageClass, obstacle));
+        }
+        if (source.isPresent()) {
+            return filled.provision(claim, storageClass, source.get(), anyNode(claim, storageClass));
         }
         return isLocal ? local(claim, storageClass) : nfs(claim, storageClass);
     }
@@ -54,18 +67,18 @@ final class VolumeProvisioner {
         return writer.pending(claim, "Warning", "ProvisioningFailed", message);
     }
 
-    private static String failure(StorageClass storageClass, String why) {
+    static String failure(StorageClass storageClass, String why) {
         return "failed to provision volume with StorageClass \"" + storageClass.name() + "\": " + why;
     }
 
     /** What the claim demands of a new volume, and the built-in classes do not have; empty for nothing. */
-    private static String obstacle(Claim claim) {
+    private static String obstacle(Claim claim, boolean canFill) {
         JsonNode spec = claim.object().tree().path("spec");
         if (claim.selector() != null) {
             return "claim Selector is not supported";
         }
-        if (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef")) {
-            return "this class creates empty volumes only, without a data source";
+        if (!canFill && (spec.hasNonNull("dataSource") || spec.hasNonNull("dataSourceRef"))) {
+            return "this class cannot fill a volume from such a data source";
         }
         return claim.attributesClass().isEmpty()
                 ? ""
@@ -83,7 +96,8 @@ final class VolumeProvisioner {
                                 claim,
                                 storageClass,
                                 found.labels().getOrDefault(StorageClass.HOSTNAME, node),
-                                sizeLimit(claim, node, found.sizeLimit())));
+                                sizeLimit(claim, node, found.sizeLimit()),
+                                ScheduleSteps.policy(claim.object(), objects).wantsPool()));
     }
 
     /** As the claim asks, if its node can do that. A block device always has a size. */

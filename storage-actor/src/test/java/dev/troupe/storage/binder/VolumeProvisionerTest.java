@@ -88,7 +88,8 @@ class VolumeProvisionerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             "selector": {"matchLabels": {"a": "b"}} | claim Selector is not supported
-            "dataSource": {"kind": "PersistentVolumeClaim", "name": "x"} | this class creates empty volumes only, without a data source
+            "dataSource": {"kind": "PersistentVolumeClaim", "name": "x"} | the claim x does not exist
+            "dataSourceRef": {"apiGroup": "example.com", "kind": "Image", "name": "x"} | this class cannot fill a volume from such a data source
             "volumeAttributesClassName": "gold" | volumes of this class have no VolumeAttributesClass "gold"
             """)
     void aClaimWithImpossibleFieldsStaysPending(String fields, String cause) {

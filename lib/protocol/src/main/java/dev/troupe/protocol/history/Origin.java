@@ -38,6 +38,8 @@ public enum Origin {
             "endpointslice-controller",
             "endpointslicemirroring-controller",
             "ephemeral-volume-controller",
+            "volume-operation-controller",
+            "volume-backup-controller",
             "event-expiry-controller",
             "event-recorder",
             "expand-controller",
@@ -68,6 +70,8 @@ public enum Origin {
             "service-cidrs-controller",
             "service-controller",
             "service-ip-repair-controller",
+            "snapshot-api-controller",
+            "snapshot-schedule-controller",
             "statefulset-controller",
             "taint-eviction-controller",
             "token-cleaner",
@@ -75,6 +79,7 @@ public enum Origin {
             "ttl-after-finished-controller",
             "ttl-controller",
             "validatingadmissionpolicy-status-controller",
+            "volume-snapshot-controller",
             "volumeattributesclass-protection-controller");
 
     /** The origin of a row. */

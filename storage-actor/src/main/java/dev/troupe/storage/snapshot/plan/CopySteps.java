@@ -1,0 +1,108 @@
+package dev.troupe.storage.snapshot.plan;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.binding.Claim;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Ends the VolumeCopies of snapshots and of new claims. */
+public final class CopySteps {
+    /** The label of the copies that this class ends. Other controllers order copies of the same purposes. */
+    private static final String MANAGER = "local.troupe.dev/managed-by";
+
+    private static final String SNAPSHOTS = "snapshots";
+
+    /** An annotation: a content with the policy Delete was deleted. */
+    private static final String UNWANTED = "local.troupe.dev/unwanted";
+
+    private static final Duration WAIT_FOR_NODE = Duration.ofDays(7);
+
+    private CopySteps() {}
+
+    /** Labels a new copy. */
+    public static ObjectNode own(ObjectNode copy) {
+        Json.child(Json.child(copy, "metadata"), "labels").put(MANAGER, SNAPSHOTS);
+        return copy;
+    }
+
+    public static boolean isOwn(StoredObject copy) {
+        return SNAPSHOTS.equals(copy.header().labels().get(MANAGER));
+    }
+
+    /** Why a copy does not become ready; empty if it only takes time. */
+    public static String trouble(VolumeCopy copy) {
+        String detail = copy.message().isEmpty() ? "" : ": " + copy.message();
+        if (copy.isToBeDiscarded()) {
+            return "the copy on the node " + copy.node() + " is discarded";
+        }
+        if (copy.phase() == VolumeCopy.Phase.LOST) {
+            return "the copy on the node " + copy.node() + " is lost" + detail;
+        }
+        return detail.isEmpty() ? "" : "the node " + copy.node() + " cannot copy yet" + detail;
+    }
+
+    static boolean isUnwanted(StoredObject copy) {
+        return !copy.metadata().annotation(UNWANTED).isEmpty();
+    }
+
+    static StorageStep giveUp(StoredObject copy) {
+        return new StorageStep.Patch(copy, own(StorageStep.annotate(copy, UNWANTED, "true").changes()));
+    }
+
+    public static StorageStep next(StoredObject object, StorageObjects objects, Instant now) {
+        if (!isOwn(object)) {
+            return StorageStep.NOTHING;
+        }
+        VolumeCopy copy = new VolumeCopy(object.view());
+        if (copy.isToBeDiscarded()) {
+            if (copy.phase() == VolumeCopy.Phase.DISCARDED) {
+                return new StorageStep.Delete(object);
+            }
+            if (objects.find(Resources.NODES, copy.node()).isPresent()) {
+                return StorageStep.NOTHING;
+            }
+            Duration left = Duration.between(now, object.metadata().creationTimestamp().plus(WAIT_FOR_NODE));
+            return left.isPositive() ? new StorageStep.Wait(left) : new StorageStep.Delete(object);
+        }
+        if (copy.purpose() == VolumeCopy.Purpose.NEW) {
+            return ofNewVolume(object, copy, objects);
+        }
+        return isUnwanted(object) && !isInUse(copy.name(), objects) ? discard(object) : StorageStep.NOTHING;
+    }
+
+    private static StorageStep ofNewVolume(StoredObject object, VolumeCopy copy, StorageObjects objects) {
+        if (objects.find(Resources.PERSISTENT_VOLUMES, copy.volume()).isPresent()) {
+            return copy.phase() == VolumeCopy.Phase.INSTALLED ? new StorageStep.Delete(object) : discard(object);
+        }
+        String[] name = copy.claim().split("/", 2);
+        boolean isAwaited = objects.find(Resources.NODES, copy.node()).isPresent()
+                && objects.find(Resources.PERSISTENT_VOLUME_CLAIMS, name[0], name[name.length - 1])
+                        .filter(claim -> copy.volume().endsWith(claim.header().uid())
+                                && !claim.header().terminating()
+                                && Claim.of(claim).volumeName().isEmpty())
+                        .isPresent();
+        return isAwaited ? StorageStep.NOTHING : discard(object);
+    }
+
+    private static boolean isInUse(String name, StorageObjects objects) {
+        return objects.list(Resources.VOLUME_COPIES, "").stream()
+                        .map(other -> new VolumeCopy(other.view()))
+                        .anyMatch(other -> other.sourceCopy().equals(name)
+                                && !other.isToBeDiscarded()
+                                && (other.phase() == VolumeCopy.Phase.PENDING
+                                        || other.phase() == VolumeCopy.Phase.COPYING))
+                || objects.list(ContentView.RESOURCE, "").stream()
+                        .map(ContentView::new)
+                        .anyMatch(content -> content.isLocal() && content.copyName().equals(name));
+    }
+
+    private static StorageStep discard(StoredObject copy) {
+        ObjectNode changes = Json.object();
+        changes.putObject("spec").put("discard", true);
+        return new StorageStep.Patch(copy, changes);
+    }
+}

@@ -1,0 +1,110 @@
+package dev.troupe.storage.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.storage.snapshot.plan.ScheduleSteps;
+import dev.troupe.storage.snapshot.plan.SnapshotView;
+import dev.troupe.storage.snapshot.plan.StorageStep;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class SnapshotScheduleControllerTest {
+    private final SnapshotCluster cluster = new SnapshotCluster();
+    private final ResourceKey claim = cluster.usedClaim();
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    /** Lets time pass, and changes the claim in place of the timer. */
+    private void pass(int minutes) {
+        cluster.clock.advance(Duration.ofMinutes(minutes));
+        cluster.annotate(claim, "time", cluster.clock.instant().toString());
+    }
+
+    private void awaitSnapshots(String... names) {
+        await().untilAsserted(() -> assertThat(cluster.objects.committed(SnapshotView.RESOURCE))
+                .extracting(snapshot -> snapshot.key().name().replace("data-20260101-", ""))
+                .containsExactly(names));
+    }
+
+    private StorageStep nextStep() {
+        return ScheduleSteps.of(cluster.objects.existing(claim), new FeedObjects(cluster.objects, _ -> {}))
+                .orElseThrow()
+                .next(cluster.clock.instant());
+    }
+
+    private void answer(String time, String phase) {
+        ResourceKey snapshot = new ResourceKey(SnapshotView.RESOURCE, "shop", "data-20260101-" + time);
+        ResourceKey copy = cluster.answer(cluster.awaitOrder(), phase, "");
+        assertThat(cluster.field(copy, "/spec/expendable")).isEqualTo("true");
+        if (phase.equals("Ready")) {
+            cluster.awaitField(snapshot, "/status/readyToUse", "true");
+        } else if (phase.equals("Lost")) {
+            cluster.awaitField(snapshot, "/status/error/message", "local.troupe.dev: the copy on the node n1 is lost");
+        }
+    }
+
+    @Test
+    void keepsTheNewestReadyOnesAndThoseOfOthers() {
+        cluster.installApi();
+        cluster.snapshot("mine", "source: {persistentVolumeClaimName: data}");
+        cluster.answer(cluster.awaitOrder(), "Ready", "");
+        cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
+        answer("000000", "Ready");
+        assertThat(VolumeHome.wantsPool(cluster.objects.existing(cluster.volumeOf(claim)).view())).isTrue();
+        pass(10);
+        answer("001000", "Lost");
+        assertThat(nextStep()).isEqualTo(new StorageStep.Wait(Duration.ofMinutes(10)));
+        pass(10);
+        answer("002000", "Ready");
+        awaitSnapshots("000000", "002000", "mine");
+        pass(10);
+        answer("003000", "Copying");
+        pass(30);
+        assertThat(nextStep()).isEqualTo(new StorageStep.Wait(Duration.ofMinutes(30)));
+        pass(30);
+        answer("013000", "Ready");
+        awaitSnapshots("002000", "013000", "mine");
+
+        cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "hourly");
+        cluster.awaitEvent("VolumePolicyIgnored", "every=1h,keep=24");
+        assertThat(nextStep()).isEqualTo(StorageStep.NOTHING);
+    }
+
+    @Test
+    void theScheduleOfAClassWaitsForTheApiAndPoolsNewVolumes() {
+        cluster.annotate(
+                ResourceKey.clusterScoped(Resources.STORAGE_CLASSES, "standard"),
+                VolumePolicy.SNAPSHOTS,
+                "every=1h,keep=1");
+        cluster.awaitEvent("VolumePolicyIgnored", "lacks the definition");
+        ResourceKey unused = cluster.claim("unused", "n2", "1Gi", "");
+        cluster.awaitField(unused, "/status/phase", "Bound");
+        assertThat(VolumeHome.wantsPool(cluster.objects.existing(cluster.volumeOf(unused)).view())).isTrue();
+        cluster.installApi();
+        answer("000000", "Ready");
+        awaitSnapshots("000000");
+    }
+
+    @Test
+    void keepsFiveSnapshotsOfUndo() {
+        cluster.installApi();
+        for (int i = 0; i < 6; i++) {
+            cluster.create(SnapshotView.RESOURCE, """
+                    {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot,
+                     metadata: {namespace: shop, name: u%d, labels: {local.troupe.dev/created-by: undo}},
+                     spec: {source: {persistentVolumeClaimName: data}}}""".formatted(i));
+            cluster.answer(cluster.awaitOrder(), "Ready", "");
+            pass(1);
+        }
+        awaitSnapshots("u1", "u2", "u3", "u4", "u5");
+    }
+}
