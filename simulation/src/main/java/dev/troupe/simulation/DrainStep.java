@@ -14,6 +14,8 @@ import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.pod.MirrorPods;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.simulation.copy.ClusterCopy;
 import dev.troupe.simulation.report.FindingSubject;
 import dev.troupe.simulation.report.PlanReporter;
@@ -36,6 +38,9 @@ final class DrainStep {
     private final CallerRights rights;
     private final List<StoredObject> evicted = new ArrayList<>();
     private final Map<StoredObject, ApiException> blocked = new LinkedHashMap<>();
+    private final Map<StoredObject, List<VolumeNote>> moves = new LinkedHashMap<>();
+
+    private record VolumeNote(FindingType type, String text) {}
 
     DrainStep(List<String> nodes, CallerRights rights) {
         this.nodes = nodes;
@@ -122,7 +127,27 @@ final class DrainStep {
             return Optional.of(ObjectWriter.refusal(written.exceptionNow()));
         }
         evicted.add(pod);
+        moves.put(pod, moves(copy.feed(), pod));
         return Optional.empty();
+    }
+
+    /** Says which volumes leave with the pod, or why they cannot. */
+    private static List<VolumeNote> moves(ChangeFeed feed, StoredObject pod) {
+        List<VolumeNote> notes = new ArrayList<>();
+        for (VolumeOperation move : VolumeOperation.in(feed, pod.key().namespace())) {
+            if (!move.drainedNode().equals(pod.header().nodeName())) {
+                continue;
+            }
+            for (LocalClaim claim : LocalClaim.ofPod(feed, pod)) {
+                String volume = "the volume of the claim " + claim.claim().key().name();
+                if (!move.isFinished() && move.volumes().contains(claim.volumeName())) {
+                    notes.add(new VolumeNote(FindingType.VOLUME_MOVES, "takes " + volume + " to " + move.target()));
+                } else if (move.phase() == VolumeOperation.Phase.FAILED && move.claim().equals(claim.claim().key())) {
+                    notes.add(new VolumeNote(FindingType.WARNING, "cannot move " + volume + ": " + move.message()));
+                }
+            }
+        }
+        return notes;
     }
 
     void addTo(PlanReporter report, Workloads workloads) {
@@ -133,6 +158,8 @@ final class DrainStep {
             String message = namesBudget ? refusal.causes().getFirst().message() : refusal.text();
             report.addPod(FindingType.DRAIN_BLOCKED, workloads.of(pod), message);
         });
+        moves.forEach((pod, notes) ->
+                notes.forEach(note -> report.addPod(note.type(), workloads.of(pod), note.text())));
         for (StoredObject pod : evicted) {
             if (!PodPhases.finished(pod)
                     && pod.asPod().spec().volumes().stream()

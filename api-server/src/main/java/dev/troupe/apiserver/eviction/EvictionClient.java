@@ -65,14 +65,19 @@ public final class EvictionClient implements ObjectClient {
             if (over) {
                 return entities.write(eviction);
             }
-            if (phase.equals("Pending")) {
-                return unchanged(eviction, pod)
-                        .exceptionallyCompose(failure -> attempts > 1 && isConflict(failure) && !hasVersion(eviction)
-                                ? evict(eviction, attempts - 1)
-                                : CompletableFuture.failedFuture(failure));
-            }
-            return feed.catchUp().thenCompose(head -> within(budgets(pod), eviction, pod));
+            return new DrainMoves(entities, feed)
+                    .awaitCopies(pod, eviction.options())
+                    .thenCompose(_ -> phase.equals("Pending")
+                            ? evictPending(eviction, pod, attempts)
+                            : feed.catchUp().thenCompose(head -> within(budgets(pod), eviction, pod)));
         });
+    }
+
+    private CompletionStage<WriteResponse> evictPending(WriteRequest.Update eviction, StoredObject pod, int attempts) {
+        return unchanged(eviction, pod)
+                .exceptionallyCompose(failure -> attempts > 1 && isConflict(failure) && !hasVersion(eviction)
+                        ? evict(eviction, attempts - 1)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private CompletionStage<WriteResponse> within(

@@ -20,6 +20,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.rbac.AggregatedRules;
 import dev.troupe.rbac.DefaultRoles;
 import java.time.InstantSource;
@@ -242,7 +243,9 @@ public final class DefaultObjects {
                 .putObject("metadata")
                 .put("name", LocalVolumes.CLASS)
                 .putObject("annotations")
-                .put("storageclass.kubernetes.io/is-default-class", "true");
+                .put("storageclass.kubernetes.io/is-default-class", "true")
+                .put(VolumePolicy.MOVE_ON_DRAIN, "true")
+                .put(VolumePolicy.BACKUP, "24h");
         return storageClass
                 .put("provisioner", LocalVolumes.DRIVER)
                 .put("reclaimPolicy", "Delete")

@@ -95,6 +95,7 @@ public final class ClusterCopy implements AutoCloseable {
         this.context = new Controller.Context(new SerialWrites(admitted, loop), feed, observations, time);
         this.agents = new AssumedAgents(entities, feed, time);
         AssumedProvisioners.start(entities, feed, time, observations);
+        AssumedCopies.start(entities, feed, time);
         AssumedDrivers.start(entities, feed, time, observations);
 
         actors.tell(

@@ -27,6 +27,8 @@ public enum FindingType {
     INTERRUPTED(false),
     /** A drain deletes the content of an emptyDir. */
     DATA_LOST(false),
+    /** A drain copies a local volume to another node. */
+    VOLUME_MOVES(false),
     /** The API or a controller warns. */
     WARNING(false),
     /** The result depends on a program that the copy does not run. */

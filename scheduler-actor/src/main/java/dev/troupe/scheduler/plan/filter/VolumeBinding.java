@@ -5,6 +5,7 @@ import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.scheduler.plan.ClusterEvent;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.PodInfo;
@@ -66,7 +67,9 @@ public final class VolumeBinding implements Filter {
                         + "\" bound to non-existent persistentvolume \"" + claim.volumeName() + "\"");
             }
             Volume volume = claim.bound() ? nodes.volumes().volume(claim.volumeName()) : null;
-            if (volume != null) {
+            if (volume != null && VolumeHome.isClosed(volume.object().view())) {
+                return impossible("persistentvolumeclaim \"" + key.name() + "\" is being moved or restored");
+            } else if (volume != null) {
                 used.add(volume);
             } else if (nodes.volumes().isWaiting(claim)) {
                 later.add(claim);

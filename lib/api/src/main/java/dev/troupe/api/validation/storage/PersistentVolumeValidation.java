@@ -11,6 +11,7 @@ import dev.troupe.api.validation.common.NameRule;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.pod.AffinityRules;
 import dev.troupe.api.validation.pod.VolumeRules;
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.List;
 
 /** Validates PersistentVolumes: one source, a capacity, access modes and node affinity. The source cannot change. */
@@ -208,8 +209,14 @@ public final class PersistentVolumeValidation implements KindValidation {
             attributesClass(after, errors);
         }
         StorageRules.fixed(before, after, "volumeMode", Path.SPEC.child("volumeMode"), errors);
-        if (Fields.has(before, "nodeAffinity")) {
+        if (Fields.has(before, "nodeAffinity") && !(isClosedAndLocal(old) && Fields.has(after, "nodeAffinity"))) {
             StorageRules.fixed(before, after, "nodeAffinity", Path.SPEC.child("nodeAffinity"), errors);
         }
+    }
+
+    /** Such a volume may move to another node (ADR 102). */
+    private static boolean isClosedAndLocal(ObjectNode volume) {
+        return volume.at("/spec/csi/driver").asText().equals("local.troupe.dev")
+                && "".equals(ObjectMetaView.of(volume).annotations().get("troupe.dev/holder"));
     }
 }

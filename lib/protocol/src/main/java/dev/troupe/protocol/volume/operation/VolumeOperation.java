@@ -1,0 +1,122 @@
+package dev.troupe.protocol.volume.operation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.Words;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** A view of a VolumeOperation. */
+public record VolumeOperation(StoredObject object) {
+    /** An operation that an eviction has created has this annotation, with the name of the drained node. */
+    public static final String DRAIN = "local.troupe.dev/drain";
+
+    /** What is done. */
+    public enum Type {
+        MOVE,
+        REVERT,
+        PROMOTE,
+        RESTORE
+    }
+
+    /** The steps, in their order. */
+    public enum Phase {
+        PENDING,
+        /** The new content gets ready while the pods run. */
+        COPYING,
+        STOPPING,
+        /** The content is installed. */
+        SWITCHING,
+        /** The volume has moved, and its old node keeps it until a pod has started. */
+        STARTING,
+        SUCCEEDED,
+        FAILED
+    }
+
+    /** A new object, to whose spec the caller may add. */
+    public static ObjectNode draft(ResourceKey key, Type type, String claim) {
+        ObjectNode object = Json.object().put("apiVersion", "troupe.dev/v1").put("kind", "VolumeOperation");
+        object.putObject("metadata").put("name", key.name()).put("namespace", key.namespace());
+        object.putObject("spec").put("type", Words.of(type)).put("claimName", claim);
+        return object;
+    }
+
+    /** A DNS label that is the same whenever its parts are. */
+    public static String name(String prefix, String... parts) {
+        return prefix + "-" + UUID.nameUUIDFromBytes(String.join("/", parts).getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static List<VolumeOperation> in(ChangeFeed feed, String namespace) {
+        return feed.list(FeedFilter.of(Resources.VOLUME_OPERATIONS).inNamespace(namespace)).objects().stream()
+                .map(VolumeOperation::new)
+                .toList();
+    }
+
+    public Type type() {
+        return Words.read(Type.class, spec("type")).orElseThrow();
+    }
+
+    public ResourceKey claim() {
+        return new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), spec("claimName"));
+    }
+
+    /** Empty unless an eviction has created it. */
+    public String drainedNode() {
+        return type() == Type.MOVE ? object.metadata().annotation(DRAIN) : "";
+    }
+
+    public boolean isDrain() {
+        return !drainedNode().isEmpty();
+    }
+
+    public Phase phase() {
+        return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
+    }
+
+    public boolean isFinished() {
+        return phase() == Phase.SUCCEEDED || phase() == Phase.FAILED;
+    }
+
+    /** When the phase began. */
+    public Instant phaseTime() {
+        return status("phaseTime").isEmpty()
+                ? object.metadata().creationTimestamp()
+                : Instant.parse(status("phaseTime"));
+    }
+
+    /** The volume of its claim, and those that move with it; empty before it has started. */
+    public List<String> volumes() {
+        List<String> others = Json.texts(object.view().at("/status/otherVolumeNames"));
+        return Stream.concat(Stream.of(status("volumeName")), others.stream())
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    public String source() {
+        return status("sourceNodeName");
+    }
+
+    public String target() {
+        return status("nodeName");
+    }
+
+    public String message() {
+        return status("message");
+    }
+
+    public String spec(String field) {
+        return Json.text(object.view().path("spec"), field);
+    }
+
+    public String status(String field) {
+        return Json.text(object.view().path("status"), field);
+    }
+}

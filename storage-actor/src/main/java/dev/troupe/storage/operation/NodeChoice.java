@@ -1,0 +1,102 @@
+package dev.troupe.storage.operation;
+
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.protocol.volume.binding.StorageClass;
+import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The node that is to have some volumes, or copies of them.
+ *
+ * @param node empty if none is suitable
+ * @param obstacle why none is
+ */
+record NodeChoice(String node, String obstacle) {
+    private static final int MAX_NAMED_NODES = 5;
+
+    /**
+     * The same group always gets the same node, so that volumes of one pod meet without knowing of each other.
+     *
+     * @param only the node that was asked for; empty for any
+     * @param preferred taken if one of them is suitable
+     */
+    static NodeChoice of(Facts facts, List<LocalClaim> group, String only, List<String> preferred) {
+        String home = facts.home(group.getFirst().volume());
+        String seed = group.stream().map(LocalClaim::volumeName).sorted().findFirst().orElseThrow();
+        List<StoredObject> pods =
+                facts.pods(group).stream().filter(pod -> !pod.header().terminating()).toList();
+        Map<String, String> obstacles = new TreeMap<>();
+        List<String> able = new ArrayList<>();
+        for (StoredObject node : facts.nodes()) {
+            String name = node.key().name();
+            if (!name.equals(home) && (only.isEmpty() || only.equals(name))) {
+                obstacle(facts, node, group, pods).ifPresentOrElse(why -> obstacles.put(name, why), () -> able.add(name));
+            }
+        }
+        if (!able.isEmpty() && !pods.isEmpty()) {
+            obstacles.putAll(facts.placement().obstacles(facts.feed(), pods, able));
+        }
+        return able.stream()
+                .filter(name -> !obstacles.containsKey(name))
+                .min(Comparator.comparing((String name) -> !preferred.contains(name))
+                        .thenComparing(name -> VolumeOperation.name("", seed, name)))
+                .map(name -> new NodeChoice(name, ""))
+                .orElseGet(() -> new NodeChoice("", explain(obstacles, only)));
+    }
+
+    private static String explain(Map<String, String> obstacles, String only) {
+        if (obstacles.isEmpty()) {
+            return only.isEmpty() ? "the cluster has no other node" : "the cluster has no other node named " + only;
+        }
+        return obstacles.entrySet().stream()
+                .limit(MAX_NAMED_NODES)
+                .map(entry -> entry.getKey() + " " + entry.getValue())
+                .collect(Collectors.joining("; ", "no node is suitable: ", ""));
+    }
+
+    private static Optional<String> obstacle(
+            Facts facts, StoredObject node, List<LocalClaim> group, List<StoredObject> pods) {
+        String name = node.key().name();
+        if (!facts.isReady(name)) {
+            return Optional.of("is not ready");
+        }
+        if (node.asNode().spec().unschedulable()) {
+            return Optional.of("is cordoned");
+        }
+        if (!facts.canCopy(name)) {
+            return Optional.of("runs a version that cannot copy volumes");
+        }
+        boolean hasImages = SizeLimit.of(node.metadata().annotation(SizeLimit.KEY)) == SizeLimit.FILE_SYSTEM;
+        for (LocalClaim claim : group) {
+            if (claim.form() != VolumeForm.DIRECTORY && !hasImages) {
+                return Optional.of("lacks loop devices or e2fsprogs");
+            }
+            StoredObject storageClass = claim.storageClass();
+            if (storageClass != null && !StorageClass.of(storageClass).allows(node.header().labels())) {
+                return Optional.of("is not allowed by the class " + storageClass.key().name());
+            }
+        }
+        return pods.stream()
+                .flatMap(pod -> LocalClaim.claimsOf(pod).stream())
+                .flatMap(key -> facts.feed().find(key).stream())
+                .map(claim -> Json.text(claim.view().path("spec"), "volumeName"))
+                .flatMap(volume -> facts.find(Resources.PERSISTENT_VOLUMES, volume).stream())
+                .filter(volume -> !VolumeHome.isLocal(volume.view()))
+                .filter(volume -> !Volume.of(volume).isUsableOn(name, node.header().labels()))
+                .findFirst()
+                .map(volume -> "cannot reach the pod's volume " + volume.key().name());
+    }
+}

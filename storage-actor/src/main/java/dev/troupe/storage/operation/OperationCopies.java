@@ -1,0 +1,135 @@
+package dev.troupe.storage.operation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.copy.Words;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.util.List;
+import java.util.Optional;
+
+/** The VolumeCopies of an operation that has started. */
+record OperationCopies(Facts facts, VolumeOperation operation) {
+    /** Marks the copies whose objects this controller deletes once they are discarded. */
+    static final String LABEL = "local.troupe.dev/operation";
+
+    /** The download of a backup. */
+    static String fetchName(VolumeOperation operation) {
+        return VolumeOperation.name("fetch", operation.object().header().uid());
+    }
+
+    private String name(String prefix, String volume) {
+        return VolumeOperation.name(prefix, operation.object().header().uid(), volume);
+    }
+
+    boolean usesStandby() {
+        return operation.type() == Type.PROMOTE && !operation.status("copyName").isEmpty();
+    }
+
+    /** The copy that becomes the volume. */
+    Optional<StoredObject> incoming(String volume) {
+        return facts.find(Resources.VOLUME_COPIES, usesStandby() ? operation.status("copyName") : name("next", volume));
+    }
+
+    Optional<StoredObject> former(String volume) {
+        return facts.find(Resources.VOLUME_COPIES, name("former", volume));
+    }
+
+    Optional<StoredObject> fetched() {
+        return facts.find(Resources.VOLUME_COPIES, fetchName(operation));
+    }
+
+    Step createFormer(LocalClaim claim) {
+        return create(claim.draftCopy(name("former", claim.volumeName()), Purpose.FORMER, operation.source()));
+    }
+
+    Step createFetched(LocalClaim claim) {
+        ObjectNode copy = claim.draftCopy(fetchName(operation), Purpose.SNAPSHOT, operation.status("copyNodeName"));
+        String backup = operation.spec("backup");
+        Json.child(copy, "spec").putObject("source").put("backup", backup.isEmpty() ? "latest" : backup);
+        return create(copy);
+    }
+
+    Step createIncoming(LocalClaim claim, Purpose purpose) {
+        ObjectNode copy = claim.draftCopy(name("next", claim.volumeName()), purpose, operation.target());
+        ObjectNode spec = Json.child(copy, "spec").put("pooled", VolumeHome.wantsPool(claim.volume().view()));
+        switch (operation.type()) {
+            case MOVE ->
+                spec.putObject("source").put("nodeName", operation.source()).put("volumeName", claim.volumeName());
+            case REVERT, RESTORE ->
+                spec.putObject("source")
+                        .put("nodeName", operation.status("copyNodeName"))
+                        .put("copyName", operation.status("copyName"));
+            case PROMOTE -> spec.put("install", Words.of(VolumeCopy.Install.AS_IT_IS));
+        }
+        return create(copy);
+    }
+
+    private Step create(ObjectNode copy) {
+        Json.child(copy, "metadata").putObject("labels").put(LABEL, operation.object().header().uid());
+        return new Step.Create(VolumeCopy.key(ObjectMetaView.of(copy).name()), copy);
+    }
+
+    /** Whether the target has yet to delete what an earlier move left there. It could take the new content for that. */
+    boolean isTargetClearing(String volume) {
+        return facts.copies(volume).stream()
+                .map(OperationCopies::view)
+                .anyMatch(copy -> copy.purpose() == Purpose.FORMER
+                        && copy.node().equals(operation.target())
+                        && copy.isToBeDiscarded()
+                        && copy.phase() != VolumeCopy.Phase.DISCARDED);
+    }
+
+    /** Whether the old node is off, or has said whether it has content. */
+    boolean isSourceKnown() {
+        return facts.isFenced(operation.source()) || formerPhase() == VolumeCopy.Phase.READY || formerPhase() == VolumeCopy.Phase.LOST;
+    }
+
+    VolumeCopy.Phase formerPhase() {
+        return former(operation.volumes().getFirst()).map(copy -> view(copy).phase()).orElse(VolumeCopy.Phase.PENDING);
+    }
+
+    List<VolumeCopy> incoming() {
+        return operation.volumes().stream()
+                .flatMap(volume -> incoming(volume).stream())
+                .map(OperationCopies::view)
+                .toList();
+    }
+
+    boolean allAre(VolumeCopy.Phase phase) {
+        return incoming().stream().allMatch(copy -> copy.phase() == phase)
+                && (operation.type() == Type.PROMOTE || incoming().size() == operation.volumes().size());
+    }
+
+    Step createUndoSnapshot(ResourceKey key) {
+        ObjectNode snapshot = Json.object().put("apiVersion", "snapshot.storage.k8s.io/v1").put("kind", "VolumeSnapshot");
+        snapshot.putObject("metadata")
+                .put("name", key.name())
+                .put("namespace", key.namespace())
+                .putObject("labels")
+                .put("local.troupe.dev/created-by", "undo");
+        snapshot.putObject("spec").putObject("source").put("persistentVolumeClaimName", operation.claim().name());
+        return new Step.Create(key, snapshot);
+    }
+
+    /** The end of a sentence; empty if nothing has failed. */
+    static String cause(VolumeCopy copy) {
+        return cause(copy.message());
+    }
+
+    static String cause(String message) {
+        return message.isEmpty() ? "" : ": " + message;
+    }
+
+    static VolumeCopy view(StoredObject copy) {
+        return new VolumeCopy(copy.view());
+    }
+}

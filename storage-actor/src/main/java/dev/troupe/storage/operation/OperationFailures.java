@@ -1,0 +1,88 @@
+package dev.troupe.storage.operation;
+
+import static dev.troupe.storage.operation.OperationCopies.cause;
+
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Why an operation must be given up, before any of its volumes has changed its node. */
+final class OperationFailures {
+    private final OperationCopies copies;
+    private final List<LocalClaim> claims;
+    private final Facts facts;
+    private final VolumeOperation operation;
+    private final String source;
+    private final String target;
+    private final boolean isMove;
+
+    /** @param claims those of its volumes that are still bound */
+    OperationFailures(OperationCopies copies, List<LocalClaim> claims) {
+        this.copies = copies;
+        this.claims = claims;
+        this.facts = copies.facts();
+        this.operation = copies.operation();
+        this.source = operation.source();
+        this.target = operation.target();
+        this.isMove = operation.type() == Type.MOVE;
+    }
+
+    Optional<String> first() {
+        return cancellation().or(this::nodeFailure).or(this::copyFailure);
+    }
+
+    private Optional<String> cancellation() {
+        if (claims.size() < operation.volumes().size()
+                || claims.stream().anyMatch(claim -> claim.claim().header().terminating())) {
+            return Optional.of("the claim was deleted");
+        }
+        if (claims.stream().anyMatch(claim -> !facts.isFenced(source) && !facts.home(claim.volume()).equals(source))) {
+            return Optional.of("the volume is no longer on " + source);
+        }
+        // An install of other content cannot be taken back, so it is completed.
+        boolean mayCancel = isMove || operation.phase() != Phase.SWITCHING;
+        return Optional.of("the operation was cancelled")
+                .filter(_ -> mayCancel && operation.object().header().terminating());
+    }
+
+    private Optional<String> nodeFailure() {
+        boolean arePodsAffected = operation.phase() != Phase.COPYING || claims.stream().anyMatch(LocalClaim::isClosed);
+        if (facts.isFenced(target) || (arePodsAffected && !facts.isReady(target))) {
+            return Optional.of("the node " + target + " is not ready");
+        }
+        if (isMove) {
+            return Optional.of("the node " + source + " is out of service")
+                    .filter(_ -> facts.isFenced(source) && !copies.allAre(VolumeCopy.Phase.INSTALLED));
+        }
+        String from = operation.status("copyNodeName");
+        if (!from.isEmpty() && operation.phase() == Phase.COPYING && facts.isFenced(from)) {
+            return Optional.of("the node " + from + " is out of service");
+        }
+        if (operation.type() == Type.REVERT || facts.isFenced(source)) {
+            return Optional.empty();
+        }
+        if (!facts.isReady(source)) {
+            return Optional.of("the node " + source + " does not answer, and may still use the volume. If its machine is"
+                    + " off, give it the taint node.kubernetes.io/out-of-service, or delete the Node");
+        }
+        return Optional.of("the node " + source + " works and has the volume")
+                .filter(_ -> !source.equals(target) && copies.formerPhase() == VolumeCopy.Phase.READY);
+    }
+
+    private Optional<String> copyFailure() {
+        List<VolumeCopy> incoming = copies.incoming();
+        if (incoming.size() < claims.size()
+                && (copies.usesStandby() || (operation.phase() != Phase.COPYING && operation.type() != Type.PROMOTE))) {
+            return Optional.of("its VolumeCopy was deleted");
+        }
+        return Stream.concat(incoming.stream(), copies.fetched().map(OperationCopies::view).stream())
+                .filter(copy -> copy.phase() == VolumeCopy.Phase.LOST || copy.isToBeDiscarded())
+                .findFirst()
+                .map(copy -> "the node " + copy.node() + " does not have the content" + cause(copy));
+    }
+}

@@ -1,0 +1,212 @@
+package dev.troupe.storage.operation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.Words;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks a pending operation, and records in its status what it will do. */
+final class OperationStart {
+    private final Facts facts;
+    private final VolumeOperation operation;
+    private final List<LocalClaim> group;
+    private final LocalClaim claim;
+    private final String home;
+    private final String asked;
+
+    private OperationStart(Facts facts, VolumeOperation operation, LocalClaim claim) {
+        this.facts = facts;
+        this.operation = operation;
+        this.claim = claim;
+        this.group = facts.group(claim);
+        this.home = facts.home(claim.volume());
+        this.asked = operation.spec("nodeName");
+    }
+
+    /** Decides for one operation of the namespace at a time, so that no two get the same volume. */
+    static Step next(Facts facts, String namespace) {
+        List<Step> steps = VolumeOperation.in(facts.feed(), namespace).stream()
+                .filter(operation -> operation.phase() == Phase.PENDING && Facts.isHeld(operation))
+                .filter(operation -> !operation.object().header().terminating())
+                .sorted(Comparator.comparing(VolumeOperation::phaseTime))
+                .map(operation -> decide(facts, operation))
+                .filter(step -> !(step instanceof Step.Wait))
+                .limit(1)
+                .toList();
+        return steps.isEmpty() ? Step.NOTHING : steps.getFirst();
+    }
+
+    private static Step decide(Facts facts, VolumeOperation operation) {
+        LocalClaim claim = LocalClaim.find(facts.feed(), operation.claim()).orElse(null);
+        if (claim != null && claim.claim().header().owners().stream().noneMatch(owner -> owner.kind().equals("Pod"))) {
+            return new OperationStart(facts, operation, claim).decide();
+        }
+        String why = claim != null
+                ? "belongs to a pod, and ends with it"
+                : facts.feed().find(operation.claim()).isEmpty() ? "does not exist" : "has no local volume";
+        return Step.enter(operation, Phase.FAILED, "the claim " + operation.claim().name() + " " + why, facts.now());
+    }
+
+    private Step decide() {
+        for (LocalClaim needed : operation.type() == Type.MOVE ? group : List.of(claim)) {
+            Optional<VolumeOperation> owner = facts.owner(needed);
+            if (owner.isPresent()) {
+                return await("waiting for the operation " + owner.get().object().key().name());
+            }
+        }
+        if (facts.isReady(home) && !facts.canCopy(home)) {
+            return fail("the node " + home + " runs a version that cannot copy volumes");
+        }
+        return switch (operation.type()) {
+            case MOVE -> move();
+            case REVERT -> revert();
+            case PROMOTE -> promote();
+            case RESTORE -> restore();
+        };
+    }
+
+    private Step move() {
+        if (home.equals(asked) || (operation.isDrain() && !home.equals(operation.drainedNode()))) {
+            return Step.enter(operation, Phase.SUCCEEDED, "the volume is on " + home + " already", facts.now());
+        }
+        if (!facts.isReady(home)) {
+            return fail("the volume's node " + home + " is not ready");
+        }
+        // Volumes that are elsewhere stay, and draw the others to their node.
+        List<LocalClaim> moving =
+                group.stream().filter(other -> facts.home(other.volume()).equals(home)).toList();
+        for (LocalClaim other : moving) {
+            String name = other.claim().key().name();
+            if (operation.isDrain() && !other.policy().movesOnDrain()) {
+                return fail("the claim " + name + " of the same pods does not move on a drain");
+            }
+            if (VolumeContent.of(other.volume().view()).equals(VolumeContent.NEW)
+                    && facts.pods(List.of(other)).stream().noneMatch(OperationPods::isRunning)) {
+                return fail("no pod has used the claim " + name + " yet, so it has no content to move");
+            }
+        }
+        List<String> elsewhere = nodesOfOthers();
+        String only = asked.isEmpty() && !elsewhere.isEmpty() ? elsewhere.getFirst() : asked;
+        NodeChoice choice = NodeChoice.of(facts, group, only, List.of());
+        if (choice.node().isEmpty()) {
+            return fail(choice.obstacle());
+        }
+        Step.Report start = start(choice.node());
+        moving.stream().skip(1).map(LocalClaim::volumeName).forEach(start.status().putArray("otherVolumeNames")::add);
+        return start;
+    }
+
+    /** Where the other volumes of the claim's pods are or will be, apart from the claim's own node. */
+    private List<String> nodesOfOthers() {
+        return group.stream()
+                .map(other -> facts.owner(other).map(VolumeOperation::target).orElse(facts.home(other.volume())))
+                .filter(node -> !node.equals(home))
+                .toList();
+    }
+
+    private Step revert() {
+        String name = operation.spec("snapshotName");
+        ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
+        StoredObject snapshot = facts.feed().find(key).orElse(null);
+        if (snapshot == null || snapshot.header().terminating()) {
+            return fail("the snapshot " + name + " does not exist");
+        }
+        JsonNode status = snapshot.view().path("status");
+        if (!status.path("readyToUse").asBoolean()) {
+            return fail("the snapshot " + name + " is not ready");
+        }
+        List<String> handle = facts.find(Facts.SNAPSHOT_CONTENTS, Json.text(status, "boundVolumeSnapshotContentName"))
+                .map(StoredObject::view)
+                .filter(content -> content.at("/spec/driver").asText().equals(LocalVolumes.DRIVER))
+                .filter(content -> content.at("/spec/volumeSnapshotRef/uid").asText().equals(snapshot.header().uid()))
+                .map(content -> List.of(content.at("/status/snapshotHandle").asText().split("/", -1)))
+                .orElse(List.of());
+        if (handle.size() != 3 || handle.contains("")) {
+            return fail("the snapshot " + name + " is not bound to a snapshot of a local volume");
+        }
+        if (!handle.get(1).equals(Words.of(claim.form()))) {
+            return fail("the snapshot has the form " + handle.get(1) + ", and the volume " + Words.of(claim.form()));
+        }
+        Quantity size = Quantity.parseOrNull(status.path("restoreSize").asText());
+        if (size != null && size.compareTo(Volume.of(claim.volume()).capacity()) > 0) {
+            return fail("the snapshot " + name + " is larger than the volume");
+        }
+        for (String node : List.of(home, handle.getFirst())) {
+            if (!facts.isReady(node)) {
+                return fail("the node " + node + " is not ready");
+            }
+        }
+        return from(start(home), handle.getFirst(), handle.getLast());
+    }
+
+    private Step promote() {
+        if (home.equals(asked)) {
+            return fail("the volume is on " + home + " already");
+        }
+        Optional<VolumeCopy> standby = facts.promotable(claim.volume())
+                .filter(copy -> asked.isEmpty() || copy.node().equals(asked))
+                .findFirst();
+        if (standby.isPresent()) {
+            return from(start(standby.get().node()), standby.get().node(), standby.get().name());
+        }
+        if (asked.isEmpty()) {
+            return fail("no ready node has a complete standby copy of the volume");
+        }
+        return facts.isReady(asked) && facts.canCopy(asked)
+                ? start(asked)
+                : fail("the node " + asked + " is not ready, or runs a version that cannot copy volumes");
+    }
+
+    /** It waits for nodes, because they come one by one to a cluster that was made from a backup. */
+    private Step restore() {
+        Optional<String> archive = facts.nodes().stream()
+                .filter(node -> node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"))
+                .map(node -> node.key().name())
+                .filter(facts::isReady)
+                .findFirst();
+        if (archive.isEmpty()) {
+            return await("waiting for a ready control node that has a backup target");
+        }
+        NodeChoice choice = (asked.isEmpty() || asked.equals(home)) && !facts.isFenced(home)
+                ? new NodeChoice(home, "")
+                : NodeChoice.of(facts, group, asked, nodesOfOthers());
+        return choice.node().isEmpty()
+                ? await("waiting for a node, because " + choice.obstacle())
+                : from(start(choice.node()), archive.get(), OperationCopies.fetchName(operation));
+    }
+
+    private Step.Report start(String target) {
+        Step.Report start = Step.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
+        start.status().put("volumeName", claim.volumeName()).put("sourceNodeName", home).put("nodeName", target);
+        return start;
+    }
+
+    private static Step from(Step.Report start, String node, String copy) {
+        start.status().put("copyNodeName", node).put("copyName", copy);
+        return start;
+    }
+
+    private Step await(String message) {
+        return message.equals(operation.message())
+                ? Step.NOTHING
+                : new Step.Report(operation, Json.object().put("phase", Words.of(Phase.PENDING)).put("message", message));
+    }
+
+    private Step fail(String why) {
+        return Step.enter(operation, Phase.FAILED, why, facts.now());
+    }
+}

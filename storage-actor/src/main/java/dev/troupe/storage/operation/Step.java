@@ -1,0 +1,65 @@
+package dev.troupe.storage.operation;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.copy.Words;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** The one thing that is to be done next. */
+sealed interface Step {
+    Step NOTHING = new Wait(null);
+
+    record Create(ResourceKey key, ObjectNode object) implements Step {}
+
+    /** It is refused if the object has changed since. */
+    record Merge(StoredObject object, ObjectNode patch) implements Step {}
+
+    /** Changes the status. It is refused if the operation has changed since. */
+    record Report(VolumeOperation operation, ObjectNode status) implements Step {}
+
+    record Delete(StoredObject object) implements Step {}
+
+    /** Records an event, and looks again later. */
+    record Warn(StoredObject regarding, String reason, String message) implements Step {}
+
+    /** @param time null until something changes */
+    record Wait(@Nullable Duration time) implements Step {}
+
+    static Step spec(StoredObject object, ObjectNode fields) {
+        return new Merge(object, Json.object().set("spec", fields));
+    }
+
+    static Step discard(StoredObject copy) {
+        return spec(copy, Json.object().put("discard", true));
+    }
+
+    static Step finalizer(StoredObject object, String finalizer, boolean isWanted) {
+        ObjectNode patch = Json.object();
+        ArrayNode list = patch.putObject("metadata").putArray("finalizers");
+        object.metadata().finalizers().stream().filter(other -> !other.equals(finalizer)).forEach(list::add);
+        if (isWanted) {
+            list.add(finalizer);
+        }
+        return new Merge(object, patch);
+    }
+
+    /** @param node empty to close the volume */
+    static Merge holder(StoredObject volume, String node) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").putObject("annotations").put(VolumeHome.HOLDER, node);
+        return new Merge(volume, patch);
+    }
+
+    static Report enter(VolumeOperation operation, VolumeOperation.Phase phase, String message, Instant now) {
+        return new Report(
+                operation,
+                Json.object().put("phase", Words.of(phase)).put("phaseTime", now.toString()).put("message", message));
+    }
+}

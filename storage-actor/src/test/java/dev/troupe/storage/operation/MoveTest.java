@@ -1,0 +1,147 @@
+package dev.troupe.storage.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class MoveTest {
+    private final OperatedCluster cluster = new OperatedCluster();
+
+    @Test
+    void takesTheLastWriteAndDeletesTheOldCopyLast() {
+        ResourceKey move = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.runUntil(move, Phase.STOPPING);
+        cluster.content("data").add("last");
+        cluster.runUntil(move, Phase.STARTING);
+        assertThat(cluster.nodes.files).containsKey("n1/data");
+        cluster.settle();
+        cluster.assertRunsOn("n2", "first", "last");
+        assertThat(cluster.nodes.files).containsOnlyKeys("n2/data");
+        assertThat(cluster.copies()).isEmpty();
+        assertThat(cluster.events.messages("VolumeMoveSucceeded")).containsExactly("the volume has moved from n1 to n2");
+        cluster.pass(Duration.ofDays(1));
+        assertThat(cluster.objects.find(move)).isEmpty();
+    }
+
+    @Test
+    void volumesOfOnePodMoveTogetherAndOperationsTakeTurns() {
+        cluster.addVolume("log");
+        cluster.wanted.add("log");
+        cluster.objects.delete(cluster.pod().key());
+        cluster.settle();
+        ResourceKey there = cluster.request(Type.MOVE, "nodeName", "n2");
+        ResourceKey back = cluster.request(Type.MOVE, "nodeName", "n1", "claimName", "log");
+        cluster.runUntil(there, Phase.STARTING);
+        assertThat(cluster.nodes.home("log")).isEqualTo("n2");
+        assertThat(cluster.operation(back).message()).isEqualTo("waiting for the operation " + there.name());
+        cluster.runUntil(back, Phase.SUCCEEDED);
+        cluster.settle();
+        assertThat(cluster.nodes.files).containsOnlyKeys("n1/data", "n1/log");
+    }
+
+    @Test
+    void saysWhyNoNodeIsSuitable() {
+        cluster.cordon("n2", true);
+        cluster.unfit.put("n3", "is full");
+        assertThat(cluster.run(Type.MOVE).message()).isEqualTo("no node is suitable: n2 is cordoned; n3 is full");
+        assertThat(cluster.run(Type.MOVE, "nodeName", "n9").message()).endsWith("no other node named n9");
+        assertThat(cluster.run(Type.MOVE, "claimName", "none").message()).isEqualTo("the claim none does not exist");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COPYING", "STOPPING", "SWITCHING"})
+    void aCancelledMoveReopensTheVolume(Phase phase) {
+        ResourceKey move = cluster.request(Type.MOVE);
+        cluster.runUntil(move, phase);
+        cluster.objects.delete(move);
+        cluster.settle();
+        cluster.assertRunsOn("n1", "first");
+        assertThat(cluster.objects.find(move)).isEmpty();
+        assertThat(cluster.copies()).isEmpty();
+    }
+
+    @Test
+    void aDeadTargetDoesNotKeepThePodDown() {
+        ResourceKey move = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.runUntil(move, Phase.SWITCHING);
+        cluster.setReady("n2", false);
+        cluster.settle();
+        assertThat(cluster.operation(move).message()).isEqualTo("the node n2 is not ready");
+        cluster.assertRunsOn("n1", "first");
+    }
+
+    @Test
+    void aPodWithoutAControllerIsNotDeleted() {
+        ResourceKey pod = cluster.pod().key();
+        cluster.objects.edit(pod, tree -> tree.withObject("/metadata").remove("ownerReferences"));
+        assertThat(cluster.run(Type.MOVE, "nodeName", "n2").message()).startsWith("waiting until you delete the pod");
+        cluster.assertRunsOn("n1", "first");
+        cluster.objects.delete(pod);
+        cluster.settle();
+        cluster.assertRunsOn("n2", "first");
+    }
+
+    @Test
+    void aPodThatWasBoundToTheOldNodeIsReplaced() {
+        cluster.runUntil(cluster.request(Type.MOVE, "nodeName", "n2"), Phase.STARTING);
+        cluster.objects.edit(cluster.pod().key(), tree -> tree.withObject("/spec").put("nodeName", "n1"));
+        cluster.settle();
+        cluster.assertRunsOn("n2", "first");
+    }
+
+    @Test
+    void anOpenVolumeCannotChangeItsNode() {
+        StoredObject volume = cluster.nodes.volume("data");
+        ObjectNode moved = OperatedCluster.json(volume.tree().toString().replace("\"n1\"", "\"n2\""));
+        WriteOptions options = WriteOptions.internal("test", cluster.clock.instant());
+        assertThatThrownBy(() -> cluster.objects
+                        .write(new WriteRequest.Update(volume.key(), "", moved, options))
+                        .toCompletableFuture()
+                        .join())
+                .hasMessageContaining("spec.nodeAffinity");
+    }
+
+    private ResourceKey drain() {
+        cluster.annotate(OperatedCluster.CLASS, VolumePolicy.MOVE_ON_DRAIN, "true");
+        cluster.cordon("n1", true);
+        ResourceKey move = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.annotate(move, VolumeOperation.DRAIN, "n1");
+        cluster.settle();
+        cluster.assertRunsOn("n1", "first");
+        assertThat(cluster.operation(move).phase()).isEqualTo(Phase.STOPPING);
+        return move;
+    }
+
+    @Test
+    void aDrainKeepsTheEvictedPodUntilTheVolumeHasLeft() {
+        ResourceKey move = drain();
+        ResourceKey pod = cluster.objects.delete(cluster.pod().key()).key();
+        cluster.runUntil(move, Phase.SWITCHING);
+        assertThat(cluster.objects.find(pod)).isPresent();
+        cluster.runUntil(move, Phase.STARTING);
+        assertThat(cluster.objects.find(pod)).isEmpty();
+    }
+
+    @Test
+    void anUncordonCancelsTheMoveOfADrain() {
+        ResourceKey move = drain();
+        cluster.cordon("n1", false);
+        cluster.settle();
+        assertThat(cluster.objects.find(move)).isEmpty();
+        assertThat(cluster.pod().metadata().finalizers()).isEmpty();
+        assertThat(cluster.nodes.files).containsOnlyKeys("n1/data");
+    }
+}
