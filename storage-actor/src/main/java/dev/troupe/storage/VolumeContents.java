@@ -1,6 +1,7 @@
 package dev.troupe.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -55,6 +56,15 @@ public final class VolumeContents {
         return find(volume, form)
                 .orElseThrow(() -> new IOException(
                         "the node has no content of the volume " + volume + ": no pod has used it yet, or it is lost"));
+    }
+
+    /** What a volume has left behind must not pass for its present content. */
+    public void requireHome(String volume, String node) throws IOException {
+        JsonNode object = objects.volume(volume);
+        String holder = object == null ? "" : ObjectMetaView.of(object).annotation(VolumeHome.HOLDER);
+        if (!holder.isEmpty() && !holder.equals(node)) {
+            throw new IOException("the volume has moved to the node " + holder);
+        }
     }
 
     public boolean isPooled(String volume) throws IOException {

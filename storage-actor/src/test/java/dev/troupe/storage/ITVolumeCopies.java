@@ -132,6 +132,7 @@ class ITVolumeCopies {
 
         nodes.unmount("n1", "a");
         assertThat(nodes.orphans("n1")).containsExactly("pv");
+        assertThat(nodes.order("late", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).isEqualTo("the volume has moved to the node n2");
     }
 
     @Test

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.client.volume.ExpectedLoss;
-import dev.troupe.client.volume.OperationRun;
+import dev.troupe.client.volume.OperationFollower;
 import dev.troupe.client.volume.VolumeClient;
 import dev.troupe.host.terminal.TerminalText;
 import dev.troupe.pki.client.RestClient;
@@ -47,8 +47,8 @@ final class VolumeOperationCommands {
                 ObjectNode spec = Json.object().put("type", type).put("claimName", name);
                 preparation.complete(spec, volumes, volumes.boundClaim(home, name));
                 spec.removeIf(value -> value.asText().isEmpty());
-                OperationRun run =
-                        new OperationRun(api, home, spec, PAUSE, line -> System.err.println(TerminalText.line(line)));
+                OperationFollower run =
+                        new OperationFollower(api, home, spec, PAUSE, line -> System.err.println(TerminalText.line(line)));
                 System.out.println(TerminalText.line(run.run()));
             }
             return 0;

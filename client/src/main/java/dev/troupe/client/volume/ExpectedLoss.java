@@ -39,8 +39,14 @@ public record ExpectedLoss(String node, String text) {
                                 "The standby copy of " + name(claim) + " on " + copy.node() + since(time, now)))
                         .stream())
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException(name(claim) + " has no ready standby copy"
-                        + (node.isEmpty() ? "" : " on " + node) + "; troupe volume list shows its copies"));
+                .or(() -> Optional.of(node)
+                        .filter(asked -> !asked.isEmpty())
+                        .map(asked -> new ExpectedLoss(
+                                asked,
+                                name(claim) + " has no ready standby copy on " + asked + ". If troupe volume orphans lists"
+                                        + " the volume on that node, it gets that content, whose age is unknown.")))
+                .orElseThrow(() -> new IllegalStateException(
+                        name(claim) + " has no ready standby copy; troupe volume list shows its copies"));
     }
 
     /** @param backup empty for the latest */

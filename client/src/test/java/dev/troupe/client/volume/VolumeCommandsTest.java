@@ -146,7 +146,7 @@ class VolumeCommandsTest {
                 "503 {'message':'no leader'}",
                 "200 {'status':{'phase':'Failed','message':'the disk is full'}}"));
         List<String> said = new ArrayList<>();
-        OperationRun run = new OperationRun(api, "shop", Json.object().put("type", "Move"), Duration.ZERO, said::add);
+        OperationFollower run = new OperationFollower(api, "shop", Json.object().put("type", "Move"), Duration.ZERO, said::add);
 
         assertThatThrownBy(run::run).hasMessageEndingWith("has failed: the disk is full");
         assertThat(said).contains("Copying 50% of 2.0Gi", "Waiting for the API: no leader");

@@ -44,10 +44,10 @@ final class CopySender implements VolumeExchange {
 
     private final NodeCopies.Parts node;
     private final CopyFiles files;
-    private final Snapshots snapshots;
+    private final InstantCopies snapshots;
     private final Map<String, Transfer> transfers = new ConcurrentHashMap<>();
 
-    CopySender(NodeCopies.Parts node, CopyFiles files, Snapshots snapshots) {
+    CopySender(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots) {
         this.node = node;
         this.files = files;
         this.snapshots = snapshots;
@@ -203,6 +203,15 @@ final class CopySender implements VolumeExchange {
         return answer.toByteArray();
     }
 
+    /** Only standby copies and moves ask again for what has changed. */
+    private boolean isNeeded(String name, boolean isBeingRead) {
+        return current(name)
+                .filter(copy -> isBeingRead
+                        || copy.purpose() == VolumeCopy.Purpose.STANDBY
+                        || copy.purpose() == VolumeCopy.Purpose.MOVE)
+                .isPresent();
+    }
+
     /** Deletes the versions that nobody will read, and all of them if the disk is nearly full. Blocks. */
     void tidy() throws IOException {
         Instant old = node.clock().instant().minus(TRUST.multipliedBy(6));
@@ -211,7 +220,7 @@ final class CopySender implements VolumeExchange {
             String name = String.valueOf(folder.getFileName());
             Transfer transfer = transfers.get(name);
             boolean isFull = !node.pool().hasRoom(0);
-            if ((transfer == null || transfer.offer().isDone()) && (isFull || current(name).isEmpty())) {
+            if ((transfer == null || transfer.offer().isDone()) && (isFull || !isNeeded(name, transfer != null))) {
                 LOG.info("deleting what was kept for the next transfer of {}{}", name, isFull ? ": the disk is nearly full" : "");
                 FileTrees.delete(folder);
             }

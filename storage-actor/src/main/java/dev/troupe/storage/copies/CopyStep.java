@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** One attempt to do what a VolumeCopy asks. It decides by the node's files, so it can be repeated after a crash at any point. */
-record CopyStep(NodeCopies.Parts node, CopyFiles files, Snapshots snapshots, CopyReceiver receiver) {
+record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots, CopyReceiver receiver) {
     /** How often a node looks whether it has the content of a volume that may leave it. */
     private static final Duration FORMER_LOOK = Duration.ofSeconds(5);
 

@@ -86,7 +86,7 @@ public final class NodeCopies {
     public NodeCopies(Parts node) {
         this.node = node;
         this.files = new CopyFiles(node.places(), node.pool());
-        Snapshots snapshots = new Snapshots(node.volumes(), node.pool(), node.commands(), node.clock());
+        InstantCopies snapshots = new InstantCopies(node.volumes(), node.pool(), node.commands(), node.clock());
         this.sender = new CopySender(node, files, snapshots);
         this.step = new CopyStep(node, files, snapshots, new CopyReceiver(node));
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param copyNames the names of the VolumeCopies, by their volume
  */
-record Facts(ChangeFeed feed, Placement placement, Map<String, Set<String>> copyNames, Instant now) {
+record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNames, Instant now) {
     static final String SNAPSHOTS = "volumesnapshots.snapshot.storage.k8s.io";
     static final String SNAPSHOT_CONTENTS = "volumesnapshotcontents.snapshot.storage.k8s.io";
 

@@ -47,18 +47,18 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
         return facts.find(Resources.VOLUME_COPIES, fetchName(operation));
     }
 
-    Step createFormer(LocalClaim claim) {
+    NextStep createFormer(LocalClaim claim) {
         return create(claim.draftCopy(name("former", claim.volumeName()), Purpose.FORMER, operation.source()));
     }
 
-    Step createFetched(LocalClaim claim) {
+    NextStep createFetched(LocalClaim claim) {
         ObjectNode copy = claim.draftCopy(fetchName(operation), Purpose.SNAPSHOT, operation.status("copyNodeName"));
         String backup = operation.spec("backup");
         Json.child(copy, "spec").putObject("source").put("backup", backup.isEmpty() ? "latest" : backup);
         return create(copy);
     }
 
-    Step createIncoming(LocalClaim claim, Purpose purpose) {
+    NextStep createIncoming(LocalClaim claim, Purpose purpose) {
         ObjectNode copy = claim.draftCopy(name("next", claim.volumeName()), purpose, operation.target());
         ObjectNode spec = Json.child(copy, "spec").put("pooled", VolumeHome.wantsPool(claim.volume().view()));
         switch (operation.type()) {
@@ -73,9 +73,9 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
         return create(copy);
     }
 
-    private Step create(ObjectNode copy) {
+    private NextStep create(ObjectNode copy) {
         Json.child(copy, "metadata").putObject("labels").put(LABEL, operation.object().header().uid());
-        return new Step.Create(VolumeCopy.key(ObjectMetaView.of(copy).name()), copy);
+        return new NextStep.Create(VolumeCopy.key(ObjectMetaView.of(copy).name()), copy);
     }
 
     /** Whether the target has yet to delete what an earlier move left there. It could take the new content for that. */
@@ -109,7 +109,7 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                 && (operation.type() == Type.PROMOTE || incoming().size() == operation.volumes().size());
     }
 
-    Step createUndoSnapshot(ResourceKey key) {
+    NextStep createUndoSnapshot(ResourceKey key) {
         ObjectNode snapshot = Json.object().put("apiVersion", "snapshot.storage.k8s.io/v1").put("kind", "VolumeSnapshot");
         snapshot.putObject("metadata")
                 .put("name", key.name())
@@ -117,7 +117,7 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                 .putObject("labels")
                 .put("local.troupe.dev/created-by", "undo");
         snapshot.putObject("spec").putObject("source").put("persistentVolumeClaimName", operation.claim().name());
-        return new Step.Create(key, snapshot);
+        return new NextStep.Create(key, snapshot);
     }
 
     /** The end of a sentence; empty if nothing has failed. */

@@ -22,30 +22,30 @@ final class OperationEnd {
 
     private OperationEnd() {}
 
-    static Step next(Facts facts, VolumeOperation operation) {
+    static NextStep next(Facts facts, VolumeOperation operation) {
         if (Facts.isHeld(operation)) {
             OperationCopies copies = new OperationCopies(facts, operation);
             return operation.volumes().stream()
                     .flatMap(volume -> release(copies, volume).stream())
                     .findFirst()
-                    .or(() -> copies.fetched().filter(copy -> !view(copy).isToBeDiscarded()).map(Step::discard))
-                    .orElseGet(() -> Step.finalizer(operation.object(), Facts.FINALIZER, false));
+                    .or(() -> copies.fetched().filter(copy -> !view(copy).isToBeDiscarded()).map(NextStep::discard))
+                    .orElseGet(() -> NextStep.finalizer(operation.object(), Facts.FINALIZER, false));
         }
         if (operation.object().header().terminating()) {
-            return Step.NOTHING;
+            return NextStep.NOTHING;
         }
         Duration left = Duration.between(facts.now(), operation.phaseTime().plus(KEPT));
         if (!left.isPositive()) {
-            return new Step.Delete(operation.object());
+            return new NextStep.Delete(operation.object());
         }
         List<LocalClaim> moved = operation.volumes().stream()
                 .flatMap(volume -> LocalClaim.ofVolume(facts.feed(), volume).stream())
                 .filter(claim -> !facts.home(claim.volume()).equals(operation.source()))
                 .toList();
-        return new OperationPods(facts, operation, facts.pods(moved)).deleteMisplaced().orElse(new Step.Wait(left));
+        return new OperationPods(facts, operation, facts.pods(moved)).deleteMisplaced().orElse(new NextStep.Wait(left));
     }
 
-    private static Optional<Step> release(OperationCopies copies, String name) {
+    private static Optional<NextStep> release(OperationCopies copies, String name) {
         Facts facts = copies.facts();
         StoredObject incoming = copies.incoming(name).orElse(null);
         if (incoming != null) {
@@ -55,42 +55,42 @@ final class OperationEnd {
                     && copy.phase() != VolumeCopy.Phase.LOST
                     && copy.phase() != VolumeCopy.Phase.DISCARDED;
             if (copies.usesStandby() && mayInstall) {
-                return Optional.of(Step.spec(incoming, Json.object().put("install", Words.of(Install.NOT_YET))));
+                return Optional.of(NextStep.spec(incoming, Json.object().put("install", Words.of(Install.NOT_YET))));
             }
             if (!copies.usesStandby() && !copy.isToBeDiscarded()) {
-                return Optional.of(Step.discard(incoming));
+                return Optional.of(NextStep.discard(incoming));
             }
             if (mayInstall && copy.node().equals(copies.operation().source()) && !facts.isFenced(copy.node())) {
-                return Optional.of(Step.NOTHING);
+                return Optional.of(NextStep.NOTHING);
             }
         }
         // Without its object, the node keeps the old content as an orphan.
         return facts.find(Resources.PERSISTENT_VOLUMES, name)
                 .filter(volume -> VolumeHome.isClosed(volume.view()))
-                .<Step>map(volume -> Step.holder(volume, facts.home(volume)))
-                .or(() -> copies.former(name).filter(copy -> !view(copy).isToBeDiscarded()).map(Step.Delete::new));
+                .<NextStep>map(volume -> NextStep.holder(volume, facts.home(volume)))
+                .or(() -> copies.former(name).filter(copy -> !view(copy).isToBeDiscarded()).map(NextStep.Delete::new));
     }
 
     /** Deletes the object of a copy that is discarded, or whose node will not come back to do that. */
-    static Step ofCopy(Facts facts, StoredObject object) {
+    static NextStep ofCopy(Facts facts, StoredObject object) {
         VolumeCopy copy = view(object);
         if (!copy.isToBeDiscarded()) {
-            return Step.NOTHING;
+            return NextStep.NOTHING;
         }
         Duration left = Duration.between(facts.now(), object.metadata().creationTimestamp().plus(KEPT_WITHOUT_NODE));
         if (copy.phase() == VolumeCopy.Phase.DISCARDED || (!left.isPositive() && facts.node(copy.node()).isEmpty())) {
-            return new Step.Delete(object);
+            return new NextStep.Delete(object);
         }
-        return new Step.Wait(left.isPositive() ? left : KEPT);
+        return new NextStep.Wait(left.isPositive() ? left : KEPT);
     }
 
     /** Lets a pod go when no drain is about to take its volumes away. */
-    static Step ofPod(Facts facts, StoredObject pod) {
+    static NextStep ofPod(Facts facts, StoredObject pod) {
         boolean isNeeded = LocalClaim.ofPod(facts.feed(), pod).stream()
                 .flatMap(claim -> facts.owner(claim).stream())
                 .anyMatch(owner -> owner.isDrain() && !owner.isFinished() && owner.phase() != VolumeOperation.Phase.STARTING);
         return isNeeded || !pod.metadata().finalizers().contains(Facts.POD_FINALIZER)
-                ? Step.NOTHING
-                : Step.finalizer(pod, Facts.POD_FINALIZER, false);
+                ? NextStep.NOTHING
+                : NextStep.finalizer(pod, Facts.POD_FINALIZER, false);
     }
 }

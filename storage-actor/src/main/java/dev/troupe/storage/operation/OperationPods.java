@@ -38,30 +38,30 @@ record OperationPods(Facts facts, VolumeOperation operation, List<StoredObject> 
     }
 
     /** A drain evicts its pods itself, within their budgets. */
-    Optional<Step> stop() {
+    Optional<NextStep> stop() {
         return operation.isDrain() ? Optional.empty() : delete(users().stream());
     }
 
-    Optional<Step> hold() {
+    Optional<NextStep> hold() {
         return users().stream()
                 .filter(pod -> operation.isDrain() && !pod.header().terminating())
                 .filter(pod -> !pod.metadata().finalizers().contains(Facts.POD_FINALIZER))
                 .findFirst()
-                .map(pod -> Step.finalizer(pod, Facts.POD_FINALIZER, true));
+                .map(pod -> NextStep.finalizer(pod, Facts.POD_FINALIZER, true));
     }
 
     /** Deletes a pod that is bound to the node which the volumes have just left. */
-    Optional<Step> deleteMisplaced() {
+    Optional<NextStep> deleteMisplaced() {
         boolean isRecent = facts.now().isBefore(operation.phaseTime().plus(SETTLING));
         return delete(all.stream()
                 .filter(pod -> isRecent && !operation.source().equals(operation.target()))
                 .filter(pod -> pod.header().nodeName().equals(operation.source())));
     }
 
-    private static Optional<Step> delete(Stream<StoredObject> pods) {
+    private static Optional<NextStep> delete(Stream<StoredObject> pods) {
         return pods.filter(pod -> !pod.header().terminating() && hasController(pod))
                 .findFirst()
-                .map(Step.Delete::new);
+                .map(NextStep.Delete::new);
     }
 
     /** The mirror of a static pod belongs to its Node, and its deletion stops nothing. */

@@ -58,7 +58,7 @@ final class OperationRun {
         this.isMove = operation.type() == Type.MOVE;
     }
 
-    Step next() {
+    NextStep next() {
         if (operation.phase() == Phase.STARTING) {
             return starting();
         }
@@ -75,7 +75,7 @@ final class OperationRun {
         return operation.phase() == Phase.STOPPING ? stopping() : switching();
     }
 
-    private Step copying() {
+    private NextStep copying() {
         if (!isMove && operation.type() != Type.REVERT && !copies.isSourceKnown()) {
             return askSource();
         }
@@ -101,7 +101,7 @@ final class OperationRun {
         if (!copies.allAre(VolumeCopy.Phase.READY) || !facts.isReady(target)) {
             return progress(facts.isReady(target) ? "copying to " + target : "waiting for " + target, copies.incoming());
         }
-        Step.Report stopping = enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
+        NextStep.Report stopping = enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
         stopping.status().put("hadPods", !pods.all().isEmpty());
         return pods.irreplaceable()
                 .map(this::awaitDeletion)
@@ -109,34 +109,34 @@ final class OperationRun {
                 .orElse(stopping);
     }
 
-    private Step askSource() {
+    private NextStep askSource() {
         return copies.former(first().volumeName()).isEmpty()
                 ? copies.createFormer(first())
                 : await("asking " + source + " whether it has the volume");
     }
 
-    private Step awaitDeletion(StoredObject pod) {
+    private NextStep awaitDeletion(StoredObject pod) {
         return await("waiting until you delete the pod " + pod.key().name() + ", which no controller would replace");
     }
 
-    private Step stopping() {
+    private NextStep stopping() {
         List<StoredObject> users = pods.users();
         if (operation.isDrain() && !users.isEmpty() && users.stream().noneMatch(pod -> pod.header().terminating())) {
             return pods.hold().orElseGet(() -> await("waiting for the eviction of " + users.getFirst().key().name()));
         }
-        Optional<Step> step = close().or(pods::stop).or(() -> pods.irreplaceable().map(this::awaitDeletion));
+        Optional<NextStep> step = close().or(pods::stop).or(() -> pods.irreplaceable().map(this::awaitDeletion));
         if (step.isPresent()) {
             return step.get();
         }
         if (!users.isEmpty()) {
             return await("waiting for the pod " + users.getFirst().key().name() + " to stop");
         }
-        Step.Report switching = enter(Phase.SWITCHING, "installing the volume on " + target);
+        NextStep.Report switching = enter(Phase.SWITCHING, "installing the volume on " + target);
         return copies.incoming().stream().anyMatch(copy -> copy.purpose() == Purpose.REVERT) ? save(switching) : switching;
     }
 
     /** Goes on when a snapshot has the content that is about to be replaced. */
-    private Step save(Step.Report switching) {
+    private NextStep save(NextStep.Report switching) {
         String name = VolumeOperation.name("undo", operation.object().header().uid());
         ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
         JsonNode status = facts.feed().find(key).map(found -> found.view().path("status")).orElse(null);
@@ -154,7 +154,7 @@ final class OperationRun {
         return copies.createUndoSnapshot(key);
     }
 
-    private Step switching() {
+    private NextStep switching() {
         if (!claims.stream().allMatch(LocalClaim::isClosed)) {
             return fail("somebody has opened the volume, so the copy may lack its last changes");
         }
@@ -165,7 +165,7 @@ final class OperationRun {
             }
             if (view(copy).install() == Install.NOT_YET) {
                 ObjectNode order = Json.object().put("install", Words.of(isMove ? Install.LATEST : Install.AS_IT_IS));
-                return Step.spec(copy, copies.usesStandby() ? order.put("pooled", true) : order);
+                return NextStep.spec(copy, copies.usesStandby() ? order.put("pooled", true) : order);
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.INSTALLED)) {
@@ -183,7 +183,7 @@ final class OperationRun {
         return switchOver();
     }
 
-    private Step switchOver() {
+    private NextStep switchOver() {
         for (LocalClaim claim : claims) {
             if (isMove && copies.former(claim.volumeName()).isEmpty()) {
                 return copies.createFormer(claim);
@@ -191,7 +191,7 @@ final class OperationRun {
         }
         for (LocalClaim claim : claims) {
             if (!hasSwitched(claim)) {
-                Step.Merge move = Step.holder(claim.volume(), target);
+                NextStep.Merge move = NextStep.holder(claim.volume(), target);
                 move.patch()
                         .putObject("spec")
                         .putObject("nodeAffinity")
@@ -210,7 +210,7 @@ final class OperationRun {
         return isMove ? enter(Phase.STARTING, "waiting for a pod to start on " + target) : succeed();
     }
 
-    private Step starting() {
+    private NextStep starting() {
         String kept = ". The node " + source + " keeps its old copy";
         if (facts.isFenced(target)) {
             return fail("the node " + target + " is out of service" + kept);
@@ -224,22 +224,22 @@ final class OperationRun {
                 : pods.all().stream()
                         .anyMatch(pod -> pod.header().nodeName().equals(target) && OperationPods.isRunning(pod));
         if (!isProven || !facts.isReady(target)) {
-            return pods.deleteMisplaced().orElse(new Step.Wait(RECHECK));
+            return pods.deleteMisplaced().orElse(new NextStep.Wait(RECHECK));
         }
         return operation.volumes().stream()
                 .flatMap(volume -> copies.former(volume).stream())
                 .filter(former -> !view(former).isToBeDiscarded())
                 .findFirst()
-                .map(Step::discard)
+                .map(NextStep::discard)
                 .orElseGet(() -> enter(Phase.SUCCEEDED, "the volume has moved from " + source + " to " + target));
     }
 
-    private Step succeed() {
+    private NextStep succeed() {
         Optional<Instant> time = Stream.concat(copies.fetched().map(OperationCopies::view).stream(), copies.incoming().stream())
                 .flatMap(copy -> copy.contentTime().stream())
                 .findFirst();
         String undo = operation.status("undoSnapshotName");
-        Step.Report done = enter(
+        NextStep.Report done = enter(
                 Phase.SUCCEEDED,
                 "the volume is on " + target + " with "
                         + time.map(moment -> "its content of " + moment).orElse("content of unknown age")
@@ -248,8 +248,8 @@ final class OperationRun {
         return done;
     }
 
-    private Optional<Step> close() {
-        return claims.stream().filter(claim -> !claim.isClosed()).findFirst().map(claim -> Step.holder(claim.volume(), ""));
+    private Optional<NextStep> close() {
+        return claims.stream().filter(claim -> !claim.isClosed()).findFirst().map(claim -> NextStep.holder(claim.volume(), ""));
     }
 
     private boolean hasSwitched(LocalClaim claim) {
@@ -264,28 +264,28 @@ final class OperationRun {
         return !facts.now().isBefore(operation.phaseTime().plus(time));
     }
 
-    private Step progress(String work, List<VolumeCopy> of) {
+    private NextStep progress(String work, List<VolumeCopy> of) {
         String message = work + of.stream().map(OperationCopies::cause).filter(why -> !why.isEmpty()).findFirst().orElse("");
         long copied = of.stream().mapToLong(VolumeCopy::copiedBytes).sum();
         long total = of.stream().mapToLong(VolumeCopy::totalBytes).sum();
         JsonNode status = operation.object().view().path("status");
         return status.path("copiedBytes").asLong() == copied && status.path("totalBytes").asLong() == total
                 ? await(message)
-                : new Step.Report(
+                : new NextStep.Report(
                         operation, Json.object().put("message", message).put("copiedBytes", copied).put("totalBytes", total));
     }
 
-    private Step await(String message) {
+    private NextStep await(String message) {
         return message.equals(operation.message())
-                ? new Step.Wait(RECHECK)
-                : new Step.Report(operation, Json.object().put("message", message));
+                ? new NextStep.Wait(RECHECK)
+                : new NextStep.Report(operation, Json.object().put("message", message));
     }
 
-    private Step.Report enter(Phase phase, String message) {
-        return Step.enter(operation, phase, message, facts.now());
+    private NextStep.Report enter(Phase phase, String message) {
+        return NextStep.enter(operation, phase, message, facts.now());
     }
 
-    private Step fail(String why) {
+    private NextStep fail(String why) {
         String undo = operation.status("undoSnapshotName");
         return enter(
                 Phase.FAILED,

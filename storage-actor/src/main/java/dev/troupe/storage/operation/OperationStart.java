@@ -38,19 +38,19 @@ final class OperationStart {
     }
 
     /** Decides for one operation of the namespace at a time, so that no two get the same volume. */
-    static Step next(Facts facts, String namespace) {
-        List<Step> steps = VolumeOperation.in(facts.feed(), namespace).stream()
+    static NextStep next(Facts facts, String namespace) {
+        List<NextStep> steps = VolumeOperation.in(facts.feed(), namespace).stream()
                 .filter(operation -> operation.phase() == Phase.PENDING && Facts.isHeld(operation))
                 .filter(operation -> !operation.object().header().terminating())
                 .sorted(Comparator.comparing(VolumeOperation::phaseTime))
                 .map(operation -> decide(facts, operation))
-                .filter(step -> !(step instanceof Step.Wait))
+                .filter(step -> !(step instanceof NextStep.Wait))
                 .limit(1)
                 .toList();
-        return steps.isEmpty() ? Step.NOTHING : steps.getFirst();
+        return steps.isEmpty() ? NextStep.NOTHING : steps.getFirst();
     }
 
-    private static Step decide(Facts facts, VolumeOperation operation) {
+    private static NextStep decide(Facts facts, VolumeOperation operation) {
         LocalClaim claim = LocalClaim.find(facts.feed(), operation.claim()).orElse(null);
         if (claim != null && claim.claim().header().owners().stream().noneMatch(owner -> owner.kind().equals("Pod"))) {
             return new OperationStart(facts, operation, claim).decide();
@@ -58,10 +58,10 @@ final class OperationStart {
         String why = claim != null
                 ? "belongs to a pod, and ends with it"
                 : facts.feed().find(operation.claim()).isEmpty() ? "does not exist" : "has no local volume";
-        return Step.enter(operation, Phase.FAILED, "the claim " + operation.claim().name() + " " + why, facts.now());
+        return NextStep.enter(operation, Phase.FAILED, "the claim " + operation.claim().name() + " " + why, facts.now());
     }
 
-    private Step decide() {
+    private NextStep decide() {
         for (LocalClaim needed : operation.type() == Type.MOVE ? group : List.of(claim)) {
             Optional<VolumeOperation> owner = facts.owner(needed);
             if (owner.isPresent()) {
@@ -79,9 +79,9 @@ final class OperationStart {
         };
     }
 
-    private Step move() {
+    private NextStep move() {
         if (home.equals(asked) || (operation.isDrain() && !home.equals(operation.drainedNode()))) {
-            return Step.enter(operation, Phase.SUCCEEDED, "the volume is on " + home + " already", facts.now());
+            return NextStep.enter(operation, Phase.SUCCEEDED, "the volume is on " + home + " already", facts.now());
         }
         if (!facts.isReady(home)) {
             return fail("the volume's node " + home + " is not ready");
@@ -105,7 +105,7 @@ final class OperationStart {
         if (choice.node().isEmpty()) {
             return fail(choice.obstacle());
         }
-        Step.Report start = start(choice.node());
+        NextStep.Report start = start(choice.node());
         moving.stream().skip(1).map(LocalClaim::volumeName).forEach(start.status().putArray("otherVolumeNames")::add);
         return start;
     }
@@ -118,7 +118,7 @@ final class OperationStart {
                 .toList();
     }
 
-    private Step revert() {
+    private NextStep revert() {
         String name = operation.spec("snapshotName");
         ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
         StoredObject snapshot = facts.feed().find(key).orElse(null);
@@ -153,7 +153,7 @@ final class OperationStart {
         return from(start(home), handle.getFirst(), handle.getLast());
     }
 
-    private Step promote() {
+    private NextStep promote() {
         if (home.equals(asked)) {
             return fail("the volume is on " + home + " already");
         }
@@ -172,12 +172,12 @@ final class OperationStart {
     }
 
     /** It waits for nodes, because they come one by one to a cluster that was made from a backup. */
-    private Step restore() {
+    private NextStep restore() {
         Optional<String> archive = facts.nodes().stream()
                 .filter(node -> node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"))
                 .map(node -> node.key().name())
                 .filter(facts::isReady)
-                .findFirst();
+                .min(Comparator.comparing(node -> !node.equals(home)));
         if (archive.isEmpty()) {
             return await("waiting for a ready control node that has a backup target");
         }
@@ -189,24 +189,24 @@ final class OperationStart {
                 : from(start(choice.node()), archive.get(), OperationCopies.fetchName(operation));
     }
 
-    private Step.Report start(String target) {
-        Step.Report start = Step.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
+    private NextStep.Report start(String target) {
+        NextStep.Report start = NextStep.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
         start.status().put("volumeName", claim.volumeName()).put("sourceNodeName", home).put("nodeName", target);
         return start;
     }
 
-    private static Step from(Step.Report start, String node, String copy) {
+    private static NextStep from(NextStep.Report start, String node, String copy) {
         start.status().put("copyNodeName", node).put("copyName", copy);
         return start;
     }
 
-    private Step await(String message) {
+    private NextStep await(String message) {
         return message.equals(operation.message())
-                ? Step.NOTHING
-                : new Step.Report(operation, Json.object().put("phase", Words.of(Phase.PENDING)).put("message", message));
+                ? NextStep.NOTHING
+                : new NextStep.Report(operation, Json.object().put("phase", Words.of(Phase.PENDING)).put("message", message));
     }
 
-    private Step fail(String why) {
-        return Step.enter(operation, Phase.FAILED, why, facts.now());
+    private NextStep fail(String why) {
+        return NextStep.enter(operation, Phase.FAILED, why, facts.now());
     }
 }

@@ -30,21 +30,21 @@ final class Standby {
     }
 
     /** @param wasDeleted whether the volume was seen to be deleted with its content; its mere absence proves nothing */
-    static Step next(Facts facts, String volume, boolean wasDeleted) {
+    static NextStep next(Facts facts, String volume, boolean wasDeleted) {
         List<VolumeCopy> copies = facts.standbys(volume);
         if (wasDeleted) {
-            return copies.isEmpty() ? Step.NOTHING : discard(facts, copies.getFirst());
+            return copies.isEmpty() ? NextStep.NOTHING : discard(facts, copies.getFirst());
         }
         return LocalClaim.ofVolume(facts.feed(), volume)
                 .filter(claim -> !copies.isEmpty() || claim.policy().standby().isPresent())
                 .map(claim -> new Standby(facts, claim).next())
-                .orElse(Step.NOTHING);
+                .orElse(NextStep.NOTHING);
     }
 
-    private Step next() {
+    private NextStep next() {
         VolumePolicy policy = claim.policy();
         if (facts.owner(claim).isPresent()) {
-            return new Step.Wait(RECHECK);
+            return new NextStep.Wait(RECHECK);
         }
         if (facts.isFenced(home)) {
             return policy.promotesAutomatically() ? promote() : check();
@@ -58,7 +58,7 @@ final class Standby {
                 : discard(facts, copies.getFirst());
     }
 
-    private Step promote() {
+    private NextStep promote() {
         VolumeCopy copy = facts.promotable(claim.volume()).findFirst().orElse(null);
         ResourceKey of = claim.claim().key();
         if (copy == null
@@ -72,10 +72,10 @@ final class Standby {
         ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, of.namespace(), name);
         return facts.feed().find(key).isPresent()
                 ? check()
-                : new Step.Create(key, VolumeOperation.draft(key, VolumeOperation.Type.PROMOTE, of.name()));
+                : new NextStep.Create(key, VolumeOperation.draft(key, VolumeOperation.Type.PROMOTE, of.name()));
     }
 
-    private Step keep(Duration interval) {
+    private NextStep keep(Duration interval) {
         VolumeCopy best = copies.stream().filter(this::isUseful).findFirst().orElse(null);
         for (VolumeCopy copy : copies) {
             boolean isReplaced = best != null && best.phase() == VolumeCopy.Phase.READY && !copy.equals(best);
@@ -95,9 +95,9 @@ final class Standby {
         return !copy.node().equals(home) && !facts.isFenced(copy.node());
     }
 
-    private Step create(Duration interval) {
+    private NextStep create(Duration interval) {
         if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW) || !facts.isReady(home)) {
-            return new Step.Wait(RECHECK);
+            return new NextStep.Wait(RECHECK);
         }
         List<LocalClaim> group = facts.group(claim);
         List<String> ofOthers = group.stream()
@@ -108,14 +108,14 @@ final class Standby {
                 ? NodeChoice.of(facts, group, "", ofOthers)
                 : new NodeChoice("", "its node runs a version that cannot copy volumes");
         if (choice.node().isEmpty()) {
-            return new Step.Warn(claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
+            return new NextStep.Warn(claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
         }
         // The revision tells it from earlier copies on the same node, whose objects are gone.
         String name = VolumeOperation.name(
                 "standby", claim.volume().header().uid(), choice.node(), Long.toString(facts.feed().head()));
         ObjectNode copy = claim.draftCopy(name, VolumeCopy.Purpose.STANDBY, choice.node());
         follow(Json.child(copy, "spec"), interval);
-        return new Step.Create(VolumeCopy.key(name), copy);
+        return new NextStep.Create(VolumeCopy.key(name), copy);
     }
 
     private ObjectNode follow(ObjectNode spec, Duration interval) {
@@ -123,21 +123,21 @@ final class Standby {
         return spec.put("intervalSeconds", interval.toSeconds());
     }
 
-    private Step check() {
+    private NextStep check() {
         if (copies.isEmpty() || copies.stream().anyMatch(copy -> !copy.isTooOld(facts.now()))) {
-            return new Step.Wait(RECHECK);
+            return new NextStep.Wait(RECHECK);
         }
         VolumeCopy newest = copies.getFirst();
         String age = newest.contentTime().map(time -> "has the content of " + time).orElse("is not complete");
         String cause = newest.message().isEmpty() ? "" : ": " + newest.message();
-        return new Step.Warn(claim.claim(), "StandbyTooOld", "The standby copy on " + newest.node() + " " + age + cause);
+        return new NextStep.Warn(claim.claim(), "StandbyTooOld", "The standby copy on " + newest.node() + " " + age + cause);
     }
 
-    private static Step discard(Facts facts, VolumeCopy copy) {
+    private static NextStep discard(Facts facts, VolumeCopy copy) {
         return change(facts, copy, Json.object().put("discard", true));
     }
 
-    private static Step change(Facts facts, VolumeCopy copy, ObjectNode spec) {
-        return facts.find(Resources.VOLUME_COPIES, copy.name()).map(object -> Step.spec(object, spec)).orElse(Step.NOTHING);
+    private static NextStep change(Facts facts, VolumeCopy copy, ObjectNode spec) {
+        return facts.find(Resources.VOLUME_COPIES, copy.name()).map(object -> NextStep.spec(object, spec)).orElse(NextStep.NOTHING);
     }
 }

@@ -39,20 +39,20 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
     private static final String COMPONENT = "volume-operation-controller";
 
     private final Controller.Context context;
-    private final Placement placement;
+    private final PodFit placement;
     private final ObjectWriter writer;
     private final Map<String, Set<String>> copyNames = new HashMap<>();
     private final Map<String, Set<ResourceKey>> operationsByNamespace = new HashMap<>();
     private final Set<ResourceKey> heldPods = new HashSet<>();
     private final Set<String> deletedVolumes = new HashSet<>();
 
-    VolumeOperationController(Controller.Context context, Placement placement) {
+    VolumeOperationController(Controller.Context context, PodFit placement) {
         this.context = context;
         this.placement = placement;
         this.writer = new ObjectWriter(context, COMPONENT);
     }
 
-    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, Placement placement) {
+    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, PodFit placement) {
         return ReconcileLoop.create(context, new VolumeOperationController(context, placement));
     }
 
@@ -174,13 +174,13 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
                     case Resources.NAMESPACES -> OperationStart.next(facts, key.name());
                     case Resources.PERSISTENT_VOLUMES ->
                         Standby.next(facts, key.name(), object.isEmpty() && deletedVolumes.contains(key.name()));
-                    case Resources.VOLUME_COPIES -> object.map(copy -> OperationEnd.ofCopy(facts, copy)).orElse(Step.NOTHING);
-                    case Resources.PODS -> object.map(pod -> OperationEnd.ofPod(facts, pod)).orElse(Step.NOTHING);
-                    default -> object.map(found -> next(facts, new VolumeOperation(found))).orElse(Step.NOTHING);
+                    case Resources.VOLUME_COPIES -> object.map(copy -> OperationEnd.ofCopy(facts, copy)).orElse(NextStep.NOTHING);
+                    case Resources.PODS -> object.map(pod -> OperationEnd.ofPod(facts, pod)).orElse(NextStep.NOTHING);
+                    default -> object.map(found -> next(facts, new VolumeOperation(found))).orElse(NextStep.NOTHING);
                 });
     }
 
-    private static Step next(Facts facts, VolumeOperation operation) {
+    private static NextStep next(Facts facts, VolumeOperation operation) {
         boolean isDeleted = operation.object().header().terminating();
         // A failed one goes too, so that the next drain tries again.
         if (!isDeleted
@@ -190,37 +190,37 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
                 && facts.node(operation.drainedNode())
                         .filter(node -> !node.asNode().spec().unschedulable())
                         .isPresent()) {
-            return new Step.Delete(operation.object());
+            return new NextStep.Delete(operation.object());
         }
         if (operation.isFinished() || (isDeleted && operation.phase() == Phase.PENDING)) {
             return OperationEnd.next(facts, operation);
         }
         if (!Facts.isHeld(operation)) {
-            return isDeleted ? Step.NOTHING : Step.finalizer(operation.object(), Facts.FINALIZER, true);
+            return isDeleted ? NextStep.NOTHING : NextStep.finalizer(operation.object(), Facts.FINALIZER, true);
         }
-        return operation.phase() == Phase.PENDING ? Step.NOTHING : new OperationRun(facts, operation).next();
+        return operation.phase() == Phase.PENDING ? NextStep.NOTHING : new OperationRun(facts, operation).next();
     }
 
-    private CompletionStage<ReconcileResult> take(Step step) {
+    private CompletionStage<ReconcileResult> take(NextStep step) {
         return switch (step) {
-            case Step.Create(ResourceKey key, ObjectNode object) ->
+            case NextStep.Create(ResourceKey key, ObjectNode object) ->
                 writer.create(key, object).handle((written, refused) ->
                         refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
-            case Step.Merge(StoredObject object, ObjectNode patch) ->
+            case NextStep.Merge(StoredObject object, ObjectNode patch) ->
                 ReconcileResult.of(writer.merge(object.key(), unchanged(object, patch)));
-            case Step.Report(VolumeOperation operation, ObjectNode status) -> {
+            case NextStep.Report(VolumeOperation operation, ObjectNode status) -> {
                 ObjectNode patch = unchanged(operation.object(), Json.object().set("status", status));
                 yield ReconcileResult.of(writer.status(operation.object().key(), patch).thenApply(written -> {
                     announce(operation.phase(), new VolumeOperation(written.object()));
                     return written;
                 }));
             }
-            case Step.Delete(StoredObject object) -> ReconcileResult.of(writer.deleteUnchanged(object));
-            case Step.Warn(StoredObject regarding, String reason, String message) -> {
+            case NextStep.Delete(StoredObject object) -> ReconcileResult.of(writer.deleteUnchanged(object));
+            case NextStep.Warn(StoredObject regarding, String reason, String message) -> {
                 context.events().record(regarding, "", "Warning", reason, message, COMPONENT);
                 yield CompletableFuture.completedFuture(ReconcileResult.again(Standby.RECHECK));
             }
-            case Step.Wait wait -> CompletableFuture.completedFuture(ReconcileResult.again(wait.time()));
+            case NextStep.Wait wait -> CompletableFuture.completedFuture(ReconcileResult.again(wait.time()));
         };
     }
 

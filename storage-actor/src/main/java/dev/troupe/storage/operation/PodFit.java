@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The scheduler's opinion of where pods could run if their volumes were there. */
 @FunctionalInterface
-public interface Placement {
+public interface PodFit {
     /** The cause for each of these nodes that could not run all the pods together. */
     Map<String, String> obstacles(ChangeFeed feed, List<StoredObject> pods, List<String> nodes);
 }

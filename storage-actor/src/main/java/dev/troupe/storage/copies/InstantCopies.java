@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Copies a volume of this node as it is at one instant. */
-record Snapshots(VolumeContents volumes, CopyPool pool, PodCommands commands, InstantSource clock) {
+record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands, InstantSource clock) {
     /**
      * Writes the folder's draft.
      *
@@ -22,6 +22,7 @@ record Snapshots(VolumeContents volumes, CopyPool pool, PodCommands commands, In
      */
     long take(VolumeCopy copy, CopyFolder folder, Optional<Path> earlier) throws IOException {
         String volume = copy.sourceVolume();
+        volumes.requireHome(volume, copy.sourceNode());
         Path content = volumes.require(volume, copy.form());
         Path draft = folder.draft();
         pool.requireRoom(0);

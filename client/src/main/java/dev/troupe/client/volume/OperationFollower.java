@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Creates a VolumeOperation and follows it to its end, also while the API is away for some minutes. */
-public final class OperationRun {
+public final class OperationFollower {
     private static final int MAX_FAILURES_IN_A_ROW = 600;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int SERVER_ERROR = 500;
@@ -29,7 +29,7 @@ public final class OperationRun {
     private final String name;
 
     /** @param pause between two requests */
-    public OperationRun(RestClient api, String namespace, ObjectNode spec, Duration pause, Consumer<String> progress) {
+    public OperationFollower(RestClient api, String namespace, ObjectNode spec, Duration pause, Consumer<String> progress) {
         this.api = api;
         this.namespace = namespace;
         this.spec = spec;

@@ -13,34 +13,34 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The one thing that is to be done next. */
-sealed interface Step {
-    Step NOTHING = new Wait(null);
+sealed interface NextStep {
+    NextStep NOTHING = new Wait(null);
 
-    record Create(ResourceKey key, ObjectNode object) implements Step {}
+    record Create(ResourceKey key, ObjectNode object) implements NextStep {}
 
     /** It is refused if the object has changed since. */
-    record Merge(StoredObject object, ObjectNode patch) implements Step {}
+    record Merge(StoredObject object, ObjectNode patch) implements NextStep {}
 
     /** Changes the status. It is refused if the operation has changed since. */
-    record Report(VolumeOperation operation, ObjectNode status) implements Step {}
+    record Report(VolumeOperation operation, ObjectNode status) implements NextStep {}
 
-    record Delete(StoredObject object) implements Step {}
+    record Delete(StoredObject object) implements NextStep {}
 
     /** Records an event, and looks again later. */
-    record Warn(StoredObject regarding, String reason, String message) implements Step {}
+    record Warn(StoredObject regarding, String reason, String message) implements NextStep {}
 
     /** @param time null until something changes */
-    record Wait(@Nullable Duration time) implements Step {}
+    record Wait(@Nullable Duration time) implements NextStep {}
 
-    static Step spec(StoredObject object, ObjectNode fields) {
+    static NextStep spec(StoredObject object, ObjectNode fields) {
         return new Merge(object, Json.object().set("spec", fields));
     }
 
-    static Step discard(StoredObject copy) {
+    static NextStep discard(StoredObject copy) {
         return spec(copy, Json.object().put("discard", true));
     }
 
-    static Step finalizer(StoredObject object, String finalizer, boolean isWanted) {
+    static NextStep finalizer(StoredObject object, String finalizer, boolean isWanted) {
         ObjectNode patch = Json.object();
         ArrayNode list = patch.putObject("metadata").putArray("finalizers");
         object.metadata().finalizers().stream().filter(other -> !other.equals(finalizer)).forEach(list::add);
