@@ -269,7 +269,9 @@ final class Wiring {
                 settings.maxBodyBytes(),
                 connections,
                 flows,
-                () -> Stream.of(flows.metrics(), VolumeCopyMetrics.of(ports.feed(), ports.clock().instant()))
+                () -> Stream.of(
+                                flows.metrics(),
+                                VolumeCopyMetrics.of(ports.feed(), ports.clock().instant()))
                         .flatMap(List::stream)
                         .toList(),
                 auditor);

@@ -9,7 +9,8 @@ class VolumeCopyMetricsTest {
     private static void copy(ServerFixture server, String name, String spec, String status) {
         server.cluster.put(
                 VolumeCopy.key(name),
-                WrittenHistory.yaml("{spec: {claim: shop/data, nodeName: n2, %s}, status: {%s}}".formatted(spec, status)));
+                WrittenHistory.yaml(
+                        "{spec: {claim: shop/data, nodeName: n2, %s}, status: {%s}}".formatted(spec, status)));
     }
 
     @Test

@@ -94,7 +94,8 @@ record Restic(BackupPlace place, String folder, BackupKey key, Optional<Path> ca
     private static String cause(Subprocess.Result result) {
         List<String> lines = result.errors()
                 .lines()
-                .filter(line -> !line.isBlank() && !line.matches("(\t|github\\.com/|golang\\.org/|main\\.|runtime\\.).*"))
+                .filter(line ->
+                        !line.isBlank() && !line.matches("(\t|github\\.com/|golang\\.org/|main\\.|runtime\\.).*"))
                 .map(line -> line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH)))
                 .distinct()
                 .toList();

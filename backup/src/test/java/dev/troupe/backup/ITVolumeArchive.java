@@ -140,7 +140,8 @@ class ITVolumeArchive {
         try (Archive archive = new Archive(place, key)) {
             archive.volumes().check();
             String data = target.resolve(key.cluster()).resolve("volumes/data").toString();
-            for (String pack : Subprocess.output("find", data, "-type", "f").lines().toList()) {
+            for (String pack :
+                    Subprocess.output("find", data, "-type", "f").lines().toList()) {
                 byte[] bytes = Files.readAllBytes(Path.of(pack));
                 bytes[0] ^= 1;
                 Files.delete(Path.of(pack));
@@ -161,8 +162,9 @@ class ITVolumeArchive {
     }
 
     private static VolumeBackup backup(String volume, int second, boolean isConfirmed) {
-        ObjectNode snapshot =
-                Json.object().put("id", "0").put("time", FIRST.plusSeconds(second).toString());
+        ObjectNode snapshot = Json.object()
+                .put("id", "0")
+                .put("time", FIRST.plusSeconds(second).toString());
         List.of(VolumeBackup.tags(copy(volume, ""), 1, "f").split(",", -1)).forEach(snapshot.putArray("tags")::add);
         return VolumeBackup.of(snapshot, isConfirmed ? Set.of("f") : Set.of()).orElseThrow();
     }

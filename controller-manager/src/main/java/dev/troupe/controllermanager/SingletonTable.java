@@ -122,7 +122,10 @@ public final class SingletonTable {
                 row("persistent-volume-binder", PLANS, this::binder),
                 row("ephemeral-volume", PLANS, EphemeralVolumeController::create),
                 row("volume-protection", PLANS, VolumeProtection::create),
-                row("volume-operations", PLANS, context -> VolumeOperationController.create(context, Relocation::obstacles))
+                row(
+                                "volume-operations",
+                                PLANS,
+                                context -> VolumeOperationController.create(context, Relocation::obstacles))
                         .since(ClusterFeature.VOLUME_COPIES),
                 row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
                 row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),

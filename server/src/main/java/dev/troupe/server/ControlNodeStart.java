@@ -259,8 +259,15 @@ final class ControlNodeStart {
         Controller.Context context = layer.controllers();
         ObjectClient objects =
                 layer.componentAuthorizer().checkAs(UserInfo.node(node.name()), context.objects(), context.events());
-        NodeAgentHandle agent = StartStep.run(() ->
-                runtime.startAgent(system, endpoint, VolumeArchives.of(backups, clock), objects, context.feed(), context.events(), layer.lease(), context.clock()));
+        NodeAgentHandle agent = StartStep.run(() -> runtime.startAgent(
+                system,
+                endpoint,
+                VolumeArchives.of(backups, clock),
+                objects,
+                context.feed(),
+                context.events(),
+                layer.lease(),
+                context.clock()));
         return new LocalNode(runtime, endpoint, agent);
     }
 

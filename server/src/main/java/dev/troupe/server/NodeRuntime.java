@@ -131,7 +131,8 @@ final class NodeRuntime {
         String hasArchive = Boolean.toString(BackupSettings.from(config).place().isPresent());
         return start(
                 node,
-                times.withValue(ARCHIVE, ConfigValueFactory.fromAnyRef(hasArchive)).withFallback(config),
+                times.withValue(ARCHIVE, ConfigValueFactory.fromAnyRef(hasArchive))
+                        .withFallback(config),
                 ranges);
     }
 

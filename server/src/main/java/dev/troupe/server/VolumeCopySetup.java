@@ -28,7 +28,8 @@ import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Wires the copies of volumes into a node. */
-record VolumeCopySetup(Config config, ContainerRuntime runtime, VolumeTraffic traffic, Optional<VolumeArchive> archive) {
+record VolumeCopySetup(
+        Config config, ContainerRuntime runtime, VolumeTraffic traffic, Optional<VolumeArchive> archive) {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration TIDYING = Duration.ofSeconds(15);
     private static final int MAX_OUTPUT_LENGTH = 200;
@@ -37,7 +38,14 @@ record VolumeCopySetup(Config config, ContainerRuntime runtime, VolumeTraffic tr
         return new CopyPool(new LocalVolumeFiles(state), mounts, config.getInt("troupe.volumes.min-free-percent"));
     }
 
-    void start(ActorSystem<?> system, String node, Path state, CopyPool pool, NodeVolumes volumes, Controller.Context api, Executor threads) {
+    void start(
+            ActorSystem<?> system,
+            String node,
+            Path state,
+            CopyPool pool,
+            NodeVolumes volumes,
+            Controller.Context api,
+            Executor threads) {
         NodeCopies copies = new NodeCopies(new NodeCopies.Parts(
                 node,
                 new LocalVolumeFiles(state),
@@ -52,10 +60,12 @@ record VolumeCopySetup(Config config, ContainerRuntime runtime, VolumeTraffic tr
                 api.clock(),
                 threads));
         traffic.answerWith(copies.sender());
-        api.feed().subscribe(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node), 0, _ -> threads.execute(copies::look));
+        api.feed()
+                .subscribe(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node), 0, _ -> threads.execute(copies::look));
         system.scheduler().scheduleWithFixedDelay(LOOK, LOOK, copies::look, system.executionContext());
         system.scheduler()
-                .scheduleWithFixedDelay(TIDYING, TIDYING, () -> threads.execute(copies::tidy), system.executionContext());
+                .scheduleWithFixedDelay(
+                        TIDYING, TIDYING, () -> threads.execute(copies::tidy), system.executionContext());
     }
 
     private CompletionStage<String> run(String podUid, String container, List<String> command, Duration limit) {
@@ -64,7 +74,8 @@ record VolumeCopySetup(Config config, ContainerRuntime runtime, VolumeTraffic tr
                 .thenCompose(found -> found.stream()
                         .filter(each -> each.state() == ContainerState.RUNNING)
                         .findFirst()
-                        .map(running -> runtime.execSync(running.id(), command, limit).thenApply(VolumeCopySetup::failure))
+                        .map(running ->
+                                runtime.execSync(running.id(), command, limit).thenApply(VolumeCopySetup::failure))
                         .orElse(CompletableFuture.completedFuture("")));
     }
 
@@ -72,6 +83,8 @@ record VolumeCopySetup(Config config, ContainerRuntime runtime, VolumeTraffic tr
         String said = result.stderrText().strip();
         return result.exitCode() == 0
                 ? ""
-                : ("exit code " + result.exitCode() + " " + said.substring(0, Math.min(said.length(), MAX_OUTPUT_LENGTH))).strip();
+                : ("exit code " + result.exitCode() + " "
+                                + said.substring(0, Math.min(said.length(), MAX_OUTPUT_LENGTH)))
+                        .strip();
     }
 }

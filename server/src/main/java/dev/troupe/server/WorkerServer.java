@@ -105,8 +105,8 @@ public final class WorkerServer {
         CaRotationAgent.Part part = rotation -> renewal.follow(rotation, authorities, clock.instant());
         new CaRotationAgent(node.name(), part, feed, control.objects(), clock).start(system.getWhenTerminated());
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
-        NodeAgentHandle agent = StartStep.run(() ->
-                nodeRuntime.startAgent(system, endpoint, Optional.empty(), new CountingClient(control.objects()), feed, events, lease, clock));
+        NodeAgentHandle agent = StartStep.run(() -> nodeRuntime.startAgent(
+                system, endpoint, Optional.empty(), new CountingClient(control.objects()), feed, events, lease, clock));
         LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
         ReadyFile.writeWhenReady(node, feed, agent);
         return new WorkerServer(system);

@@ -142,7 +142,8 @@ final class DrainStep {
                 String volume = "the volume of the claim " + claim.claim().key().name();
                 if (!move.isFinished() && move.volumes().contains(claim.volumeName())) {
                     notes.add(new VolumeNote(FindingType.VOLUME_MOVES, "takes " + volume + " to " + move.target()));
-                } else if (move.phase() == VolumeOperation.Phase.FAILED && move.claim().equals(claim.claim().key())) {
+                } else if (move.phase() == VolumeOperation.Phase.FAILED
+                        && move.claim().equals(claim.claim().key())) {
                     notes.add(new VolumeNote(FindingType.WARNING, "cannot move " + volume + ": " + move.message()));
                 }
             }
@@ -158,8 +159,8 @@ final class DrainStep {
             String message = namesBudget ? refusal.causes().getFirst().message() : refusal.text();
             report.addPod(FindingType.DRAIN_BLOCKED, workloads.of(pod), message);
         });
-        moves.forEach((pod, notes) ->
-                notes.forEach(note -> report.addPod(note.type(), workloads.of(pod), note.text())));
+        moves.forEach(
+                (pod, notes) -> notes.forEach(note -> report.addPod(note.type(), workloads.of(pod), note.text())));
         for (StoredObject pod : evicted) {
             if (!PodPhases.finished(pod)
                     && pod.asPod().spec().volumes().stream()

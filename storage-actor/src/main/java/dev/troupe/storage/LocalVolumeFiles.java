@@ -55,7 +55,8 @@ public record LocalVolumeFiles(Path state) {
                 contents.add(folder);
             }
         }
-        if (Files.exists(poolFile()) || !entries(copies().resolve("pool/copies")).isEmpty()) {
+        if (Files.exists(poolFile())
+                || !entries(copies().resolve("pool/copies")).isEmpty()) {
             contents.add(copies());
         }
         contents.addAll(entries(arrivals()));

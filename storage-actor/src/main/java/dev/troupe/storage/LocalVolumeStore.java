@@ -79,7 +79,8 @@ final class LocalVolumeStore {
     }
 
     Held hold(String volume) {
-        Lock held = locks.compute(volume, (_, known) -> known == null ? new Lock(new ReentrantLock(), 1) : known.plus(1));
+        Lock held =
+                locks.compute(volume, (_, known) -> known == null ? new Lock(new ReentrantLock(), 1) : known.plus(1));
         held.lock().lock();
         return () -> {
             held.lock().unlock();
@@ -149,7 +150,8 @@ final class LocalVolumeStore {
     private void createImage(Path file, VolumeSpec.LocalVolume volume) throws IOException {
         files.resize(
                 file,
-                ImageSize.ofNew(volume.sizeBytes(), Files.getFileStore(imageFolder).getTotalSpace()));
+                ImageSize.ofNew(
+                        volume.sizeBytes(), Files.getFileStore(imageFolder).getTotalSpace()));
     }
 
     /** As {@link #open}, for a device of the node. An empty one gets a file system. */

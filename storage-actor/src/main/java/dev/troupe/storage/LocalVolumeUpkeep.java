@@ -133,7 +133,8 @@ final class LocalVolumeUpkeep {
     }
 
     /** @param unrecorded receives the name if the volume exists here, and its PersistentVolume does not say so */
-    private void compare(String name, JsonNode own, boolean isCopied, LocalVolumeDeletions deletions, Set<String> unrecorded) {
+    private void compare(
+            String name, JsonNode own, boolean isCopied, LocalVolumeDeletions deletions, Set<String> unrecorded) {
         try {
             JsonNode volume = objects.volume(name);
             if (volume == null && isCopied) {
@@ -144,8 +145,11 @@ final class LocalVolumeUpkeep {
                 told.remove(name);
             } else if (!isCopied && isLeftBehind(name, volume, own)) {
                 if (deletions.isElsewhere(name)) {
-                    objects.warn(node, "VolumeLeftBehind", "The volume " + name + " belongs to another node now. The"
-                            + " content on this node stays, and may have newer data. See troupe volume orphans");
+                    objects.warn(
+                            node,
+                            "VolumeLeftBehind",
+                            "The volume " + name + " belongs to another node now. The"
+                                    + " content on this node stays, and may have newer data. See troupe volume orphans");
                 }
             } else if (PersistentVolumeSource.find(name, volume) instanceof VolumeSpec.LocalVolume local) {
                 if (store.exists(local)

@@ -69,7 +69,13 @@ public final class NodeVolumes implements VolumeManager {
      * @param blocking runs file operations. They may wait for a server that is gone, so it must not use virtual threads: these would wait too
      */
     public NodeVolumes(
-            Path state, HostStorage host, CopyPool pool, ImageMounts images, CsiVolumes csi, VolumeLookup objects, Executor blocking) {
+            Path state,
+            HostStorage host,
+            CopyPool pool,
+            ImageMounts images,
+            CsiVolumes csi,
+            VolumeLookup objects,
+            Executor blocking) {
         this.pods = state.resolve("pods");
         this.mounts = host.mounts();
         this.images = images;

@@ -71,7 +71,9 @@ final class CopyingNodes implements AutoCloseable {
               "csi": {"driver": "local.troupe.dev", "volumeHandle": "pv", "volumeAttributes": {"local.troupe.dev/size-limit": "%s"}},
               "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
                {"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}]}}}}""".formatted(
-                        isPooled, form == VolumeForm.BLOCK ? "Block" : "Filesystem", form == VolumeForm.DIRECTORY ? "none" : "file-system"));
+                        isPooled,
+                        form == VolumeForm.BLOCK ? "Block" : "Filesystem",
+                        form == VolumeForm.DIRECTORY ? "none" : "file-system"));
     }
 
     void restart(String name, int minFreePercent) {
@@ -89,7 +91,18 @@ final class CopyingNodes implements AutoCloseable {
                 });
         PodCommands commands = new PodCommands(name, cluster, containers);
         NodeCopies.Parts parts = new NodeCopies.Parts(
-                name, places, pool, volumes.contents(), commands, network, archive, Long.MAX_VALUE, cluster, cluster, clock, Runnable::run);
+                name,
+                places,
+                pool,
+                volumes.contents(),
+                commands,
+                network,
+                archive,
+                Long.MAX_VALUE,
+                cluster,
+                cluster,
+                clock,
+                Runnable::run);
         machines.put(name, new Machine(volumes, new NodeCopies(parts)));
     }
 
@@ -103,7 +116,8 @@ final class CopyingNodes implements AutoCloseable {
             {"metadata": {"name": "%1$s", "namespace": "default", "uid": "%1$s"}, "spec": {"nodeName": "%2$s",
              "containers": [{"name": "main", "%3$s": [{"name": "files"}]}],
              "volumes": [{"name": "files", "persistentVolumeClaim": {"claimName": "data"}}]}}""".formatted(pod, node, use)), Pod.class);
-        return Objects.requireNonNull(on(node).volumes().mount(object).toCompletableFuture().join().get("files"));
+        return Objects.requireNonNull(
+                on(node).volumes().mount(object).toCompletableFuture().join().get("files"));
     }
 
     void unmount(String node, String pod) {
@@ -119,7 +133,9 @@ final class CopyingNodes implements AutoCloseable {
     }
 
     VolumeCopy change(String name, String spec) {
-        cluster.edit(VolumeCopy.key(name), tree -> Json.child(tree, "spec").setAll((ObjectNode) Json.read(spec.replace('\'', '"'))));
+        cluster.edit(
+                VolumeCopy.key(name),
+                tree -> Json.child(tree, "spec").setAll((ObjectNode) Json.read(spec.replace('\'', '"'))));
         return attempt(name);
     }
 
@@ -131,9 +147,11 @@ final class CopyingNodes implements AutoCloseable {
 
     /** The kernel frees a device some time after its unmount. */
     void awaitPhase(String name, VolumeCopy.Phase phase) {
-        Awaitility.await().pollInSameThread().untilAsserted(() -> Assertions.assertThat(attempt(name).phase())
-                .as(copy(name).message())
-                .isEqualTo(phase));
+        Awaitility.await()
+                .pollInSameThread()
+                .untilAsserted(() -> Assertions.assertThat(attempt(name).phase())
+                        .as(copy(name).message())
+                        .isEqualTo(phase));
     }
 
     VolumeCopy copy(String name) {
@@ -146,14 +164,20 @@ final class CopyingNodes implements AutoCloseable {
 
     void openVolumeOn(String node) {
         cluster.edit(VOLUME, tree -> {
-            ((ObjectNode) tree.at("/metadata/annotations")).put(VolumeHome.HOLDER, node).put(VolumeContent.KEY, VolumeContent.CREATED);
-            ((ArrayNode) tree.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values")).set(0, node);
+            ((ObjectNode) tree.at("/metadata/annotations"))
+                    .put(VolumeHome.HOLDER, node)
+                    .put(VolumeContent.KEY, VolumeContent.CREATED);
+            ((ArrayNode) tree.at("/spec/nodeAffinity/required/nodeSelectorTerms/0/matchExpressions/0/values"))
+                    .set(0, node);
         });
     }
 
     List<String> orphans(String node) {
         on(node).volumes().lookAfterVolumes();
-        return OrphanedVolume.of(cluster.find(ResourceKey.clusterScoped(Resources.NODES, node)).orElseThrow().view()).stream()
+        return OrphanedVolume.of(cluster.find(ResourceKey.clusterScoped(Resources.NODES, node))
+                        .orElseThrow()
+                        .view())
+                .stream()
                 .map(OrphanedVolume::name)
                 .toList();
     }

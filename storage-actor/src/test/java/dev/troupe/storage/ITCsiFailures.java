@@ -131,7 +131,14 @@ class ITCsiFailures {
     private void restart() {
         VolumeLookup lookup = new VolumeLookup(cluster, cluster, EventRecorder.NONE, InstantSource.system(), Map::of);
         CsiVolumes csi = new CsiVolumes("n1", paths, _ -> driver, lookup, mounts, Duration.ZERO);
-        volumes = new NodeVolumes(folder, LinuxStorage.create(), new CopyPool(new LocalVolumeFiles(folder), LinuxStorage.create().mounts(), 0), new NoImageMounts(), csi, lookup, Runnable::run);
+        volumes = new NodeVolumes(
+                folder,
+                LinuxStorage.create(),
+                new CopyPool(new LocalVolumeFiles(folder), LinuxStorage.create().mounts(), 0),
+                new NoImageMounts(),
+                csi,
+                lookup,
+                Runnable::run);
         Volumes.reportTo(cluster, volumes);
     }
 

@@ -70,10 +70,14 @@ class ITVolumeCopies {
         nodes = new CopyingNodes(folder, form, isPooled);
         Path volume = nodes.mount("n1", "a");
         byte[] first = write(volume, 3 * MEBIBYTE);
-        assertThat(nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).isEmpty();
+        assertThat(nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
+                        .message())
+                .isEmpty();
         write(volume, MEBIBYTE);
 
-        assertThat(nodes.order("revert", Purpose.REVERT, "n1", "{'install': 'AsItIs', " + OF_SNAPSHOT + "}").message()).contains("is not closed");
+        assertThat(nodes.order("revert", Purpose.REVERT, "n1", "{'install': 'AsItIs', " + OF_SNAPSHOT + "}")
+                        .message())
+                .contains("is not closed");
         nodes.closeVolume();
         assertThat(nodes.attempt("revert").message()).contains("until no pod has the volume mounted");
         assertThatThrownBy(() -> nodes.mount("n1", "b")).hasMessageContaining("is being moved or restored");
@@ -83,10 +87,13 @@ class ITVolumeCopies {
         volume = nodes.mount("n1", "b");
         assertBegins(volume, first);
 
-        assertThat(nodes.order("move", Purpose.MOVE, "n2", "{'pooled': " + isPooled + ", " + OF_VOLUME + "}").phase()).isEqualTo(Phase.READY);
+        assertThat(nodes.order("move", Purpose.MOVE, "n2", "{'pooled': " + isPooled + ", " + OF_VOLUME + "}")
+                        .phase())
+                .isEqualTo(Phase.READY);
         byte[] last = write(volume, 2 * MEBIBYTE);
         nodes.closeVolume();
-        assertThat(nodes.change("move", "{'install': 'Latest'}").message()).contains("until no pod has the volume mounted");
+        assertThat(nodes.change("move", "{'install': 'Latest'}").message())
+                .contains("until no pod has the volume mounted");
         nodes.unmount("n1", "b");
         nodes.awaitPhase("move", Phase.INSTALLED);
         assertThat(nodes.order("former", Purpose.FORMER, "n1", "{}").phase()).isEqualTo(Phase.READY);
@@ -126,13 +133,17 @@ class ITVolumeCopies {
         nodes.cutAfterBytes = nodes.sentBytes.get() + MEBIBYTE;
         assertThat(nodes.attempt("standby").contentTime()).isEqualTo(next.contentTime());
         nodes.closeVolume();
-        assertThat(nodes.change("standby", "{'install': 'AsItIs', 'pooled': true}").phase()).isEqualTo(Phase.INSTALLED);
+        assertThat(nodes.change("standby", "{'install': 'AsItIs', 'pooled': true}")
+                        .phase())
+                .isEqualTo(Phase.INSTALLED);
         nodes.openVolumeOn("n2");
         assertBegins(nodes.mount("n2", "b"), copied);
 
         nodes.unmount("n1", "a");
         assertThat(nodes.orphans("n1")).containsExactly("pv");
-        assertThat(nodes.order("late", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).isEqualTo("the volume has moved to the node n2");
+        assertThat(nodes.order("late", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
+                        .message())
+                .isEqualTo("the volume has moved to the node n2");
     }
 
     @Test
@@ -167,7 +178,9 @@ class ITVolumeCopies {
         nodes.cluster.edit(VolumeCopy.key("revert"), tree -> tree.putObject("status"));
         nodes.restart("n1", 0);
         assertThat(nodes.attempt("revert").phase()).isEqualTo(Phase.INSTALLED);
-        assertThat(nodes.order("former", Purpose.FORMER, "n1", "{'discard': true}").phase()).isEqualTo(Phase.DISCARDED);
+        assertThat(nodes.order("former", Purpose.FORMER, "n1", "{'discard': true}")
+                        .phase())
+                .isEqualTo(Phase.DISCARDED);
         nodes.openVolumeOn("n1");
         assertBegins(nodes.mount("n1", "c"), later);
     }
@@ -178,8 +191,11 @@ class ITVolumeCopies {
         byte[] content = write(nodes.mount("n1", "a"), MEBIBYTE);
         nodes.unmount("n1", "a");
         VolumeContents contents = nodes.on("n1").volumes().contents();
-        Awaitility.await().until(() -> contents.inUseAt("pv", VolumeForm.FILE_SYSTEM).isEmpty());
-        nodes.cluster.edit(CopyingNodes.VOLUME, tree -> ((ObjectNode) tree.at("/metadata/annotations")).put(VolumeHome.POOL, "true"));
+        Awaitility.await()
+                .until(() -> contents.inUseAt("pv", VolumeForm.FILE_SYSTEM).isEmpty());
+        nodes.cluster.edit(
+                CopyingNodes.VOLUME,
+                tree -> ((ObjectNode) tree.at("/metadata/annotations")).put(VolumeHome.POOL, "true"));
 
         assertBegins(nodes.mount("n1", "b"), content);
         assertThat(contents.isPooled("pv")).isTrue();
@@ -199,7 +215,9 @@ class ITVolumeCopies {
         nodes.order("scheduled", Purpose.SNAPSHOT, "n1", "{'expendable': true, " + OF_VOLUME + "}");
 
         nodes.restart("n1", 100);
-        assertThat(nodes.order("third", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).contains("disk is too full");
+        assertThat(nodes.order("third", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
+                        .message())
+                .contains("disk is too full");
         nodes.on("n1").copies().tidy();
         nodes.on("n1").copies().tidy();
 
@@ -219,7 +237,13 @@ class ITVolumeCopies {
         VolumeExchange sender = nodes.on("n1").copies().sender();
         byte[] blocks = ByteBuffer.allocate(21).put((byte) 2).array();
 
-        assertThatThrownBy(() -> sender.call("n3", "standby", blocks).toCompletableFuture().join()).hasMessageContaining("does not let n3 copy");
-        assertThatThrownBy(() -> sender.call("n2", "unknown", blocks).toCompletableFuture().join()).hasMessageContaining("does not let n2 copy");
+        assertThatThrownBy(() -> sender.call("n3", "standby", blocks)
+                        .toCompletableFuture()
+                        .join())
+                .hasMessageContaining("does not let n3 copy");
+        assertThatThrownBy(() -> sender.call("n2", "unknown", blocks)
+                        .toCompletableFuture()
+                        .join())
+                .hasMessageContaining("does not let n2 copy");
     }
 }

@@ -78,10 +78,24 @@ final class Volumes {
     }
 
     static NodeVolumes of(Path state, HostStorage host, ImageMounts images, CsiDrivers drivers, VolumeLookup objects) {
-        return of("n1", state, host, new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0), images, drivers, objects);
+        return of(
+                "n1",
+                state,
+                host,
+                new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0),
+                images,
+                drivers,
+                objects);
     }
 
-    static NodeVolumes of(String node, Path state, HostStorage host, CopyPool pool, ImageMounts images, CsiDrivers drivers, VolumeLookup objects) {
+    static NodeVolumes of(
+            String node,
+            Path state,
+            HostStorage host,
+            CopyPool pool,
+            ImageMounts images,
+            CsiDrivers drivers,
+            VolumeLookup objects) {
         KubeletPaths paths = new KubeletPaths(state.resolve("kubelet"), state.resolve("k"));
         CsiVolumes csi = new CsiVolumes(node, paths, drivers, objects, host.mounts());
         return new NodeVolumes(state, host, pool, images, csi, objects, Runnable::run);

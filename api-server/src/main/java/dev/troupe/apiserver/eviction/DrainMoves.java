@@ -40,13 +40,17 @@ record DrainMoves(ObjectClient entities, ChangeFeed feed) {
     private CompletionStage<Void> decide(StoredObject pod, WriteOptions options) {
         String node = pod.header().nodeName();
         List<LocalClaim> claims = LocalClaim.ofPod(feed, pod);
-        if (claims.isEmpty() || !claims.stream().allMatch(claim -> claim.policy().movesOnDrain()) || !isDrained(node)) {
+        if (claims.isEmpty()
+                || !claims.stream().allMatch(claim -> claim.policy().movesOnDrain())
+                || !isDrained(node)) {
             return CompletableFuture.completedFuture(null);
         }
         LocalClaim claim = claims.getFirst();
         String namespace = pod.key().namespace();
         ResourceKey key = new ResourceKey(
-                Resources.VOLUME_OPERATIONS, namespace, VolumeOperation.name("drain", pod.header().uid()));
+                Resources.VOLUME_OPERATIONS,
+                namespace,
+                VolumeOperation.name("drain", pod.header().uid()));
         // One move takes all volumes that pods tie together, so that of another pod may do.
         VolumeOperation move = VolumeOperation.in(feed, namespace).stream()
                 .filter(other -> other.drainedNode().equals(node) && !other.isFinished())
@@ -59,7 +63,8 @@ record DrainMoves(ObjectClient entities, ChangeFeed feed) {
                     ? CompletableFuture.failedFuture(refusal(claim, progress(move)))
                     : CompletableFuture.completedFuture(null);
         }
-        ObjectNode draft = VolumeOperation.draft(key, VolumeOperation.Type.MOVE, claim.claim().key().name());
+        ObjectNode draft = VolumeOperation.draft(
+                key, VolumeOperation.Type.MOVE, claim.claim().key().name());
         Json.child(draft, "metadata").putObject("annotations").put(VolumeOperation.DRAIN, node);
         WriteOptions own = WriteOptions.internal(UserInfo.controller(CONTROLLER), CONTROLLER, options.deadline())
                 .until(options.deadline());
@@ -72,7 +77,8 @@ record DrainMoves(ObjectClient entities, ChangeFeed feed) {
     private boolean isDrained(String node) {
         return feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
                         .map(StoredObject::asNode)
-                        .filter(found -> found.spec().unschedulable() && found.status().isReady())
+                        .filter(found ->
+                                found.spec().unschedulable() && found.status().isReady())
                         .isPresent()
                 && ClusterVersion.lowest(feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
                                 .filter(other -> other.key().name().equals(node)

@@ -25,7 +25,8 @@ final class DrainMovesTest {
     private final WriteOptions options = WriteOptions.internal("test", clock.instant());
     private final ResourceKey node = cluster.create(Builders.node("n1")
                     .unschedulable()
-                    .with(tree -> ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add)))
+                    .with(tree ->
+                            ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add)))
             .key();
     private final ResourceKey pod = cluster.create(Builders.pod("shop", "db")
                     .onNode("n1")
@@ -51,7 +52,9 @@ final class DrainMovesTest {
         eviction.putObject("metadata").put("name", "db");
         return new EvictionClient(cluster, cluster)
                 .write(new WriteRequest.Update(pod, "eviction", eviction, with))
-                .handle((_, failure) -> failure == null ? "" : ((ApiException) Failures.cause(failure)).code() + " " + Failures.text(failure))
+                .handle((_, failure) -> failure == null
+                        ? ""
+                        : ((ApiException) Failures.cause(failure)).code() + " " + Failures.text(failure))
                 .toCompletableFuture()
                 .join();
     }
@@ -59,12 +62,15 @@ final class DrainMovesTest {
     @Test
     void waitsForTheFirstPass() {
         assertThat(evict(options)).startsWith("429 ").endsWith("starting");
-        ResourceKey move = cluster.committed(Resources.VOLUME_OPERATIONS).getFirst().key();
-        cluster.edit(move, tree -> tree.putObject("status")
-                .put("phase", "Copying")
-                .put("message", "copying to n2")
-                .put("copiedBytes", 1)
-                .put("totalBytes", 4));
+        ResourceKey move =
+                cluster.committed(Resources.VOLUME_OPERATIONS).getFirst().key();
+        cluster.edit(
+                move,
+                tree -> tree.putObject("status")
+                        .put("phase", "Copying")
+                        .put("message", "copying to n2")
+                        .put("copiedBytes", 1)
+                        .put("totalBytes", 4));
         assertThat(evict(options)).endsWith("moves to another node first: copying to n2 (25%)");
         cluster.edit(move, tree -> tree.putObject("status").put("phase", "Stopping"));
         assertThat(evict(options)).isEmpty();

@@ -172,7 +172,8 @@ public final class NodeAuthorizer {
         return allowedIf(
                 feed.find(VolumeCopy.key(info.name()))
                         .map(object -> new VolumeCopy(object.view()))
-                        .filter(copy -> copy.node().equals(node) || (reads && copy.sourceNode().equals(node)))
+                        .filter(copy -> copy.node().equals(node)
+                                || (reads && copy.sourceNode().equals(node)))
                         .isPresent(),
                 unrelated(node));
     }

@@ -42,7 +42,8 @@ public final class BackupCommand implements Callable<Integer> {
         if (file == null) {
             throw new ParameterException(command.commandLine(), "Missing required parameter: 'FILE'");
         }
-        if (file.toString().matches("list|verify|key|volumes|import-volume") && ThisMachine.find().isEmpty()) {
+        if (file.toString().matches("list|verify|key|volumes|import-volume")
+                && ThisMachine.find().isEmpty()) {
             // The full program has these subcommands. A backup under such a name would look like their success.
             throw ClientMain.refusal("troupe backup " + file);
         }

@@ -47,8 +47,8 @@ final class VolumeOperationCommands {
                 ObjectNode spec = Json.object().put("type", type).put("claimName", name);
                 preparation.complete(spec, volumes, volumes.boundClaim(home, name));
                 spec.removeIf(value -> value.asText().isEmpty());
-                OperationFollower run =
-                        new OperationFollower(api, home, spec, PAUSE, line -> System.err.println(TerminalText.line(line)));
+                OperationFollower run = new OperationFollower(
+                        api, home, spec, PAUSE, line -> System.err.println(TerminalText.line(line)));
                 System.out.println(TerminalText.line(run.run()));
             }
             return 0;
@@ -93,7 +93,8 @@ final class VolumeOperationCommands {
     /** {@code troupe volume promote}. */
     @Command(
             name = "promote",
-            description = "Makes a standby copy the volume, after its node has failed. Says first how much may be lost.",
+            description =
+                    "Makes a standby copy the volume, after its node has failed. Says first how much may be lost.",
             mixinStandardHelpOptions = true)
     static final class Promote implements Callable<Integer> {
         @Mixin

@@ -32,7 +32,8 @@ public record ExpectedLoss(String node, String text) {
                             + " The age of that copy is unknown, because you may not list volumecopies.");
         }
         return newestFirst(claim, copies.get(), Purpose.STANDBY).stream()
-                .filter(copy -> copy.phase() == Phase.READY && (node.isEmpty() || copy.node().equals(node)))
+                .filter(copy -> copy.phase() == Phase.READY
+                        && (node.isEmpty() || copy.node().equals(node)))
                 .flatMap(copy -> content(copy)
                         .map(time -> new ExpectedLoss(
                                 copy.node(),
@@ -43,7 +44,8 @@ public record ExpectedLoss(String node, String text) {
                         .filter(asked -> !asked.isEmpty())
                         .map(asked -> new ExpectedLoss(
                                 asked,
-                                name(claim) + " has no ready standby copy on " + asked + ". If troupe volume orphans lists"
+                                name(claim) + " has no ready standby copy on " + asked
+                                        + ". If troupe volume orphans lists"
                                         + " the volume on that node, it gets that content, whose age is unknown.")))
                 .orElseThrow(() -> new IllegalStateException(
                         name(claim) + " has no ready standby copy; troupe volume list shows its copies"));

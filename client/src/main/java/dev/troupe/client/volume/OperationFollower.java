@@ -29,7 +29,8 @@ public final class OperationFollower {
     private final String name;
 
     /** @param pause between two requests */
-    public OperationFollower(RestClient api, String namespace, ObjectNode spec, Duration pause, Consumer<String> progress) {
+    public OperationFollower(
+            RestClient api, String namespace, ObjectNode spec, Duration pause, Consumer<String> progress) {
         this.api = api;
         this.namespace = namespace;
         this.spec = spec;

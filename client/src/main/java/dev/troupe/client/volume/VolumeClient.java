@@ -152,6 +152,10 @@ public final class VolumeClient {
         return Optional.of(
                 answer.missing()
                         ? List.of()
-                        : answer.orThrow(path).body().path("items").valueStream().toList());
+                        : answer.orThrow(path)
+                                .body()
+                                .path("items")
+                                .valueStream()
+                                .toList());
     }
 }

@@ -146,7 +146,8 @@ class VolumeCommandsTest {
                 "503 {'message':'no leader'}",
                 "200 {'status':{'phase':'Failed','message':'the disk is full'}}"));
         List<String> said = new ArrayList<>();
-        OperationFollower run = new OperationFollower(api, "shop", Json.object().put("type", "Move"), Duration.ZERO, said::add);
+        OperationFollower run =
+                new OperationFollower(api, "shop", Json.object().put("type", "Move"), Duration.ZERO, said::add);
 
         assertThatThrownBy(run::run).hasMessageEndingWith("has failed: the disk is full");
         assertThat(said).contains("Copying 50% of 2.0Gi", "Waiting for the API: no leader");
@@ -162,8 +163,8 @@ class VolumeCommandsTest {
             script.addAll(List.of("201 {}", "200 {'status':{'phase':'Succeeded'}}"));
             assertThat(command(folder, words)).as(words).isZero();
         }
-        for (String words :
-                List.of("move pod/data", "move pvc/data -n other", "move pvc/data --to=", "promote pvc/data -y --node n4")) {
+        for (String words : List.of(
+                "move pod/data", "move pvc/data -n other", "move pvc/data --to=", "promote pvc/data -y --node n4")) {
             assertThat(command(folder, words)).as(words).isOne();
         }
         assertThat(posted)

@@ -65,7 +65,9 @@ final class UndoSession {
             moment = time.isAfter(now) ? now : time;
             this.exactMoment = moment.toString();
         } else {
-            moment = to == null ? moment : parts.history().timeOf(read.selection().after());
+            moment = to == null
+                    ? moment
+                    : parts.history().timeOf(read.selection().after());
             this.exactMoment = Long.toString(read.selection().after());
         }
         this.data = new UndoVolumes(api, request, read, moment);

@@ -85,7 +85,8 @@ final class UndoVolumes {
                 ? api.list("v1", Resources.PERSISTENT_VOLUME_CLAIMS, namespace)
                 : api.get("v1", new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, namespace, claim));
         if (found.ok()) {
-            claims.addAll(claim.isEmpty() ? found.body().path("items").valueStream().toList() : List.of(found.body()));
+            claims.addAll(
+                    claim.isEmpty() ? found.body().path("items").valueStream().toList() : List.of(found.body()));
         } else if (wanted && !found.missing()) {
             throw ApiException.fromStatus(found.body());
         }
@@ -112,7 +113,8 @@ final class UndoVolumes {
             ResourceKey own = key(Resources.PERSISTENT_VOLUME_CLAIMS, metadata);
             boolean leaves = metadata.isTerminating()
                     || objects.steps().stream()
-                            .anyMatch(step -> step.action() == Action.DELETE && step.key().equals(own));
+                            .anyMatch(step ->
+                                    step.action() == Action.DELETE && step.key().equals(own));
             if (leaves || claim.at("/spec/volumeName").asText().isEmpty()) {
                 continue;
             }
@@ -121,7 +123,10 @@ final class UndoVolumes {
                     notes.add(Note.left(key(DATA, metadata), "it is excluded"));
                 }
             } else if (wanted) {
-                plan(claim, VolumeRevert.of(api, metadata, run, !request.resume().isEmpty()), now);
+                plan(
+                        claim,
+                        VolumeRevert.of(api, metadata, run, !request.resume().isEmpty()),
+                        now);
             } else {
                 usable(claim).ifPresent(snapshot -> ages.add(describe(metadata, "could go", snapshot, now)));
             }

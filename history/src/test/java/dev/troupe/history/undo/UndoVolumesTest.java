@@ -120,9 +120,13 @@ class UndoVolumesTest {
                 tree -> Json.child(tree, "metadata").putObject("labels").put("local.troupe.dev/created-by", "undo"));
         report(operations().getFirst(), "{phase: Succeeded, undoSnapshotName: safety}");
 
-        assertThat(run.get().path("exitCode").asInt(-1)).as(run.get().toString()).isZero();
+        assertThat(run.get().path("exitCode").asInt(-1))
+                .as(run.get().toString())
+                .isZero();
         assertThat(Json.text(run.get(), "reverse")).isEqualTo("troupe undo pvc/data -n default --to " + ago(1));
-        assertThat(undo("object: pvc/data, to: '" + ago(1) + "'").at("/steps/0/snapshot").asText())
+        assertThat(undo("object: pvc/data, to: '" + ago(1) + "'")
+                        .at("/steps/0/snapshot")
+                        .asText())
                 .isEqualTo("safety");
     }
 

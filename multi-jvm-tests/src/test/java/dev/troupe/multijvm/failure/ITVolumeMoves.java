@@ -92,7 +92,11 @@ class ITVolumeMoves {
     void cleanUp() {
         kubectl.run("uncordon", "node-2", "node-3");
         kubectl.run("delete", "namespace", NAMESPACE);
-        awaitTrue("the copies are gone", () -> SeveralNodes.read(api, "/apis/troupe.dev/v1/volumecopies").path("items").isEmpty());
+        awaitTrue(
+                "the copies are gone",
+                () -> SeveralNodes.read(api, "/apis/troupe.dev/v1/volumecopies")
+                        .path("items")
+                        .isEmpty());
     }
 
     private JsonNode pod(String name) {
@@ -104,7 +108,8 @@ class ITVolumeMoves {
     }
 
     private String shell(String pod, String command) {
-        return kubectl.run("exec", pod, "--", "sh", "-c", "cd /data; " + command).strip();
+        return kubectl.run("exec", pod, "--", "sh", "-c", "cd /data; " + command)
+                .strip();
     }
 
     @Test
@@ -117,7 +122,8 @@ class ITVolumeMoves {
         kubectl.run("wait", "volumesnapshot/morning", "--for=jsonpath={.status.readyToUse}=true", "--timeout=90s");
         assertThat(shell("db-0", "echo second > table; ls")).isEqualTo("table");
 
-        kubectl.apply(READER.formatted("restored", "{apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: morning}"));
+        kubectl.apply(READER.formatted(
+                "restored", "{apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: morning}"));
         kubectl.apply(READER.formatted("cloned", "{kind: PersistentVolumeClaim, name: data-db-0}"));
         awaitReady("restored");
         awaitReady("cloned");
@@ -131,7 +137,8 @@ class ITVolumeMoves {
         String before = Instant.now().toString();
         shell("db-0", "rm table");
 
-        assertThat(troupe.run("undo", "pvc/data-db-0", "-n", NAMESPACE, "--to", before, "--yes")).contains("morning");
+        assertThat(troupe.run("undo", "pvc/data-db-0", "-n", NAMESPACE, "--to", before, "--yes"))
+                .contains("morning");
 
         awaitReady("db-0");
         assertThat(shell("db-0", "cat table")).isEqualTo("first");

@@ -18,6 +18,7 @@ import dev.troupe.protocol.volume.copy.VolumeExchange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
@@ -28,7 +29,6 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
-import io.vertx.core.http.HttpClient;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,8 @@ public final class VolumeTraffic implements VolumeExchange {
         if (address.isEmpty()) {
             return CompletableFuture.failedFuture(new IOException("the cluster has no address of this node"));
         }
-        int port = status.at("/daemonEndpoints/kubeletEndpoint/Port").asInt(link.settings().port());
+        int port = status.at("/daemonEndpoints/kubeletEndpoint/Port")
+                .asInt(link.settings().port());
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .setServer(SocketAddress.inetSocketAddress(port, address.get()))
@@ -131,8 +132,14 @@ public final class VolumeTraffic implements VolumeExchange {
             HttpClientOptions options = new HttpClientOptions().setVerifyHost(false);
             Tls.show(options, link.identity(), link.settings().nativeTls());
             options.setTrustOptions(TrustOptions.wrap(new AuthorityTrust(link.authorities(), clock)))
-                    .setConnectTimeout(Math.toIntExact(link.settings().connectTimeout().toMillis()));
-            client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxLifetime(5).setMaxLifetimeUnit(TimeUnit.MINUTES));
+                    .setConnectTimeout(
+                            Math.toIntExact(link.settings().connectTimeout().toMillis()));
+            client = vertx.createHttpClient(
+                    options,
+                    new PoolOptions()
+                            .setHttp1MaxSize(MAX_CONNECTIONS)
+                            .setMaxLifetime(5)
+                            .setMaxLifetimeUnit(TimeUnit.MINUTES));
         }
         return client;
     }

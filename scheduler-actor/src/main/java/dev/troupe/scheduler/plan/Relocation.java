@@ -27,7 +27,8 @@ public final class Relocation {
     public static Map<String, String> obstacles(ChangeFeed feed, List<StoredObject> pods, List<String> candidates) {
         ScalarResourceIndex names = new ScalarResourceIndex();
         NodeTable nodes = new NodeTable(names);
-        for (StoredObject namespace : feed.list(FeedFilter.of(Resources.NAMESPACES)).objects()) {
+        for (StoredObject namespace :
+                feed.list(FeedFilter.of(Resources.NAMESPACES)).objects()) {
             nodes.namespaces().put(namespace.key().name(), namespace.header().labels());
         }
         feed.list(FeedFilter.of(Resources.NODES)).objects().forEach(nodes::putNode);
@@ -36,13 +37,15 @@ public final class Relocation {
                 .map(pod -> PodInfo.of(pod, names))
                 .filter(pod -> !pod.finished())
                 .forEach(pod -> nodes.putPod(pod, pod.nodeName()));
-        List<PodInfo> moving = pods.stream().map(pod -> PodInfo.of(unbound(pod), names)).toList();
+        List<PodInfo> moving =
+                pods.stream().map(pod -> PodInfo.of(unbound(pod), names)).toList();
         Map<String, String> obstacles = new HashMap<>();
         for (String node : candidates) {
             moving.forEach(pod -> nodes.removePod(pod.uid()));
             for (PodInfo pod : moving) {
                 obstacle(pod, nodes, nodes.placeOf(node))
-                        .ifPresent(why -> obstacles.putIfAbsent(node, "cannot run " + pod.key().name() + " (" + why + ")"));
+                        .ifPresent(why -> obstacles.putIfAbsent(
+                                node, "cannot run " + pod.key().name() + " (" + why + ")"));
                 nodes.putPod(pod, node);
             }
         }

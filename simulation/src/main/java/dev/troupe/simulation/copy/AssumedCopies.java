@@ -25,14 +25,16 @@ final class AssumedCopies {
     static void start(ObjectClient entities, ChangeFeed feed, SimulatedTime time) {
         feed.follow(FeedFilter.of(Resources.VOLUME_COPIES), change -> {
             ResourceKey key = change.object().key();
-            time.after(Duration.ofSeconds(1), () -> feed.find(key)
-                    .flatMap(copy -> report(new VolumeCopy(copy.view()), time.instant()))
-                    .ifPresent(status -> entities.write(new WriteRequest.Patch(
-                            key,
-                            "status",
-                            WriteRequest.PatchType.MERGE,
-                            Json.write(Json.object().set("status", status)),
-                            WriteOptions.internal("kubelet", time.instant())))));
+            time.after(
+                    Duration.ofSeconds(1),
+                    () -> feed.find(key)
+                            .flatMap(copy -> report(new VolumeCopy(copy.view()), time.instant()))
+                            .ifPresent(status -> entities.write(new WriteRequest.Patch(
+                                    key,
+                                    "status",
+                                    WriteRequest.PatchType.MERGE,
+                                    Json.write(Json.object().set("status", status)),
+                                    WriteOptions.internal("kubelet", time.instant())))));
         });
     }
 
@@ -43,9 +45,13 @@ final class AssumedCopies {
         boolean isAssumed = copy.purpose() == VolumeCopy.Purpose.MOVE
                 || copy.purpose() == VolumeCopy.Purpose.STANDBY
                 || copy.isToBeDiscarded();
-        if (!isAssumed || (copy.phase() == phase && copy.contentTime().filter(now::isBefore).isPresent())) {
+        if (!isAssumed
+                || (copy.phase() == phase
+                        && copy.contentTime().filter(now::isBefore).isPresent())) {
             return Optional.empty();
         }
-        return Optional.of(Json.object().put("phase", Words.of(phase)).put("contentTime", now.plus(FRESH_FOR).toString()));
+        return Optional.of(Json.object()
+                .put("phase", Words.of(phase))
+                .put("contentTime", now.plus(FRESH_FOR).toString()));
     }
 }

@@ -50,7 +50,8 @@ public final class CopyPrograms {
 
     /** Writes what the kernel has cached of a mounted file system, or of a device. */
     public static void flush(Path folderOrDevice) throws IOException {
-        LoopImages.runToEnd("sync", Files.isDirectory(folderOrDevice) ? "--file-system" : "--", folderOrDevice.toString());
+        LoopImages.runToEnd(
+                "sync", Files.isDirectory(folderOrDevice) ? "--file-system" : "--", folderOrDevice.toString());
     }
 
     /** Flushes a file system, and lets its writers wait. */
@@ -82,7 +83,8 @@ public final class CopyPrograms {
         LockSupport.parkNanos(TICK_NANOS);
         DurableFiles.write(start, DurableFiles.Access.PRIVATE, "");
         LockSupport.parkNanos(TICK_NANOS);
-        Subprocess.Result packed = tar("--create", "--one-file-system", "--sort=name", "-f", archive.toString(), "-C", folder.toString(), ".");
+        Subprocess.Result packed = tar(
+                "--create", "--one-file-system", "--sort=name", "-f", archive.toString(), "-C", folder.toString(), ".");
         List<String> find = List.of("find", folder.toString(), "-xdev", "-cnewer", start.toString(), "-print", "-quit");
         Subprocess.Result changed = Subprocess.run(find, "", LoopImages.NO_LIMIT);
         Files.delete(start);
@@ -105,7 +107,8 @@ public final class CopyPrograms {
 
     private static void require(Subprocess.Result tar) throws IOException {
         if (!tar.ok()) {
-            throw new IOException("tar failed: " + tar.said().lines().findFirst().orElse("exit code " + tar.exitCode()));
+            throw new IOException(
+                    "tar failed: " + tar.said().lines().findFirst().orElse("exit code " + tar.exitCode()));
         }
     }
 
@@ -121,12 +124,14 @@ public final class CopyPrograms {
     /** Creates an XFS file system with reflinks in a sparse file. A small log saves gigabytes on a large disk. */
     public static void formatPool(Path file, long bytes) throws IOException {
         new LoopImages().resize(file, bytes);
-        LoopImages.runToEnd("mkfs.xfs", "-q", "-f", "-m", "reflink=1", "-s", "size=4096", "-l", "size=64m", file.toString());
+        LoopImages.runToEnd(
+                "mkfs.xfs", "-q", "-f", "-m", "reflink=1", "-s", "size=4096", "-l", "size=64m", file.toString());
     }
 
     /** Direct input and output keeps the content out of a further cache. Not every disk allows it. */
     public static void mountPool(Path file, Path folder) throws IOException {
-        LoopImages.runToEnd("mount", "-t", "xfs", "-o", "loop,discard,nodev,nosuid,noexec", file.toString(), folder.toString());
+        LoopImages.runToEnd(
+                "mount", "-t", "xfs", "-o", "loop,discard,nodev,nosuid,noexec", file.toString(), folder.toString());
         Optional<Path> device = new LoopImages().device(file);
         if (device.isPresent()) {
             Subprocess.run("losetup", "--direct-io=on", device.get().toString());

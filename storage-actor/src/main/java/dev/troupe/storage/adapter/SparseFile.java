@@ -61,7 +61,8 @@ public final class SparseFile implements AutoCloseable {
         this.path = path;
         this.file = new RandomAccessFile(path.toFile(), isWritable ? "rw" : "r");
         int flags = O_CLOEXEC | (isWritable ? O_RDWR : 0);
-        int number = Libc.call((arena, state) -> (int) OPEN.invokeExact(state, arena.allocateFrom(path.toString()), flags));
+        int number =
+                Libc.call((arena, state) -> (int) OPEN.invokeExact(state, arena.allocateFrom(path.toString()), flags));
         if (number < 0) {
             file.close();
         }
@@ -107,8 +108,8 @@ public final class SparseFile implements AutoCloseable {
         long start = (long) index * BLOCK_BYTES;
         int fd = descriptor.number();
         if (!isZero(block)
-                || Libc.call((_, state) -> (int)
-                                FALLOCATE.invokeExact(state, fd, PUNCH_HOLE_KEEP_SIZE, start, (long) BLOCK_BYTES))
+                || Libc.call((_, state) ->
+                                (int) FALLOCATE.invokeExact(state, fd, PUNCH_HOLE_KEEP_SIZE, start, (long) BLOCK_BYTES))
                         < 0) {
             file.seek(start);
             file.write(block, 0, Math.clamp(file.length() - start, 0, BLOCK_BYTES));
@@ -206,7 +207,8 @@ public final class SparseFile implements AutoCloseable {
                     int flags = map.get(JAVA_INT, at + 40) & ~LAST;
                     next = start + map.get(JAVA_LONG, at + 16);
                     if ((flags & UNWRITTEN) == 0) {
-                        extents.add(new Extent(start, next, flags == SHARED ? map.get(JAVA_LONG, at + 8) - start : null));
+                        extents.add(
+                                new Extent(start, next, flags == SHARED ? map.get(JAVA_LONG, at + 8) - start : null));
                     }
                 }
                 if (count < EXTENTS_AT_ONCE) {

@@ -123,9 +123,7 @@ record BackupPlan(
         }
         Optional<Duration> interval = bound.policy().backup();
         if (interval.isEmpty()) {
-            return bound.isPolicyKnown()
-                    ? discardAll()
-                    : current().flatMap(order -> follow(bound, order.interval()));
+            return bound.isPolicyKnown() ? discardAll() : current().flatMap(order -> follow(bound, order.interval()));
         }
         return follow(bound, interval.get());
     }

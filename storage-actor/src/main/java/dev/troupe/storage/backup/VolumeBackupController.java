@@ -158,7 +158,8 @@ public final class VolumeBackupController implements Reconciler<String> {
                 .map(found -> found.metadata().annotations());
         Map<String, String> ofClaim = claim.metadata().annotations();
         VolumePolicy policy = new VolumePolicy(ofClaim, ofClass.orElse(Map.of()));
-        boolean isStated = ofClass.isPresent() || volume.className().isEmpty() || ofClaim.containsKey(VolumePolicy.BACKUP);
+        boolean isStated =
+                ofClass.isPresent() || volume.className().isEmpty() || ofClaim.containsKey(VolumePolicy.BACKUP);
         return new BackupPlan.Subject(
                 volume.object(),
                 claim,

@@ -37,7 +37,8 @@ final class FilledVolumes {
     }
 
     /** @param anyNode an allowed node, in case neither the scheduler nor the source decides; empty if there is none */
-    CompletionStage<ReconcileResult> provision(Claim claim, StorageClass storageClass, ResourceKey key, String anyNode) {
+    CompletionStage<ReconcileResult> provision(
+            Claim claim, StorageClass storageClass, ResourceKey key, String anyNode) {
         List<VolumeCopy> copies = objects.list(Resources.VOLUME_COPIES, "").stream()
                 .filter(CopySteps::isOwn)
                 .map(copy -> new VolumeCopy(copy.view()))
@@ -50,7 +51,8 @@ final class FilledVolumes {
         return switch (DataSource.find(key, objects)) {
             case DataSource.Unusable(String cause) -> failed(claim, storageClass, cause);
             case DataSource.Found source -> {
-                String name = claim.selectedNode().isEmpty() ? near(source, storageClass, anyNode) : claim.selectedNode();
+                String name =
+                        claim.selectedNode().isEmpty() ? near(source, storageClass, anyNode) : claim.selectedNode();
                 StoredObject node = objects.find(Resources.NODES, name).orElse(null);
                 if (node == null) {
                     yield failed(claim, storageClass, "no node is allowed by the class");
@@ -76,13 +78,16 @@ final class FilledVolumes {
             return "the claim has the volumeMode " + claim.mode() + ", and its source has not";
         }
         String name = target.key().name();
-        if (source.form() != VolumeForm.DIRECTORY && StorageNode.of(target).sizeLimit() == SizeLimit.NONE
+        if (source.form() != VolumeForm.DIRECTORY
+                && StorageNode.of(target).sizeLimit() == SizeLimit.NONE
                 && !name.equals(source.node())) {
             return "the source is a file, and the node " + name + " lacks loop devices or e2fsprogs";
         }
         SizeLimit limit = limit(source.form());
         if (source.form() != VolumeForm.BLOCK
-                && SizeLimit.find(claim.object().metadata().annotation(SizeLimit.KEY)).orElse(limit) != limit) {
+                && SizeLimit.find(claim.object().metadata().annotation(SizeLimit.KEY))
+                                .orElse(limit)
+                        != limit) {
             return "the annotation " + SizeLimit.KEY + " must be \"" + limit.text() + "\", as for the source";
         }
         return objects.list(Resources.NODES, "").stream()
@@ -97,7 +102,8 @@ final class FilledVolumes {
     private CompletionStage<ReconcileResult> order(Claim claim, DataSource.Found source, StoredObject node) {
         StoredObject object = claim.object();
         // A claim gets another node if its first one is deleted, and a name must not be used twice.
-        String name = "new-" + object.header().uid() + "-" + Integer.toHexString(node.header().uid().hashCode());
+        String name = "new-" + object.header().uid() + "-"
+                + Integer.toHexString(node.header().uid().hashCode());
         ObjectNode copy = CopySteps.own(VolumeCopy.draft(
                 name,
                 VolumeCopy.Purpose.NEW,

@@ -15,6 +15,8 @@ record StorageNode(Map<String, String> labels, SizeLimit sizeLimit, ClusterVersi
     static StorageNode of(StoredObject object) {
 
         return new StorageNode(
-                object.header().labels(), SizeLimit.of(object.metadata().annotation(SizeLimit.KEY)), ClusterVersion.of(object.asNode()));
+                object.header().labels(),
+                SizeLimit.of(object.metadata().annotation(SizeLimit.KEY)),
+                ClusterVersion.of(object.asNode()));
     }
 }

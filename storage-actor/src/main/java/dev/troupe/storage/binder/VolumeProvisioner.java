@@ -29,7 +29,8 @@ final class VolumeProvisioner {
     private final FilledVolumes filled;
 
     /** @param nodes the current nodes, which the binder updates */
-    VolumeProvisioner(BindingWriter writer, HelperPods helpers, Map<String, StorageNode> nodes, StorageObjects objects) {
+    VolumeProvisioner(
+            BindingWriter writer, HelperPods helpers, Map<String, StorageNode> nodes, StorageObjects objects) {
         this.writer = writer;
         this.helpers = helpers;
         this.nodes = nodes;

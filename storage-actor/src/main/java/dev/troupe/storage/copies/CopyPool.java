@@ -82,7 +82,8 @@ public final class CopyPool {
         Path draft = root.resolve("pool.new");
         try {
             Files.deleteIfExists(draft);
-            CopyPrograms.formatPool(draft, ImageSize.ofNew(Files.getFileStore(root).getTotalSpace(), 1L << 43));
+            CopyPrograms.formatPool(
+                    draft, ImageSize.ofNew(Files.getFileStore(root).getTotalSpace(), 1L << 43));
             CopyPrograms.mountPool(draft, folder);
         } catch (IOException e) {
             LOG.warn("snapshots of volumes will be full copies, because there is no pool: {}", Failures.text(e));

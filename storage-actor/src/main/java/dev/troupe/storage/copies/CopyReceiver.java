@@ -93,13 +93,16 @@ final class CopyReceiver {
         while (rest.hasNext()) {
             progress.at(done, total);
             List<Integer> indexes = new ArrayList<>();
-            ByteBuffer request = ByteBuffer.allocate(VolumeExchange.MAX_REQUEST_BYTES).put(Wire.BLOCKS).putLong(offer.version());
+            ByteBuffer request = ByteBuffer.allocate(VolumeExchange.MAX_REQUEST_BYTES)
+                    .put(Wire.BLOCKS)
+                    .putLong(offer.version());
             while (rest.hasNext() && indexes.size() < Wire.BLOCKS_AT_ONCE) {
                 indexes.add(rest.nextInt());
                 file.get(indexes.getLast(), block);
                 request.putInt(indexes.getLast()).putLong(Blocks.checksum(block));
             }
-            ByteBuffer answer = ByteBuffer.wrap(ask(copy, Arrays.copyOf(request.array(), request.position()), progress));
+            ByteBuffer answer =
+                    ByteBuffer.wrap(ask(copy, Arrays.copyOf(request.array(), request.position()), progress));
             if (answer.remaining() > indexes.size()) {
                 node.pool().requireRoom(answer.remaining());
             }

@@ -40,7 +40,8 @@ final class CopySender implements VolumeExchange {
     /** For so long after its offer, or after its last check, a transfer is not checked with the API. */
     private static final Duration TRUST = Duration.ofSeconds(10);
 
-    private record Transfer(Wire.Question question, VolumeCopy copy, Instant checked, CompletableFuture<byte[]> offer) {}
+    private record Transfer(
+            Wire.Question question, VolumeCopy copy, Instant checked, CompletableFuture<byte[]> offer) {}
 
     private final NodeCopies.Parts node;
     private final CopyFiles files;
@@ -92,7 +93,11 @@ final class CopySender implements VolumeExchange {
     /** The order as the API has it now, if it reads from this node. */
     private Optional<VolumeCopy> current(String name) {
         try {
-            return Optional.of(new VolumeCopy(node.objects().get(VolumeCopy.key(name)).toCompletableFuture().join().view()))
+            return Optional.of(new VolumeCopy(node.objects()
+                            .get(VolumeCopy.key(name))
+                            .toCompletableFuture()
+                            .join()
+                            .view()))
                     .filter(copy -> copy.sourceNode().equals(node.name())
                             && !copy.isToBeDiscarded()
                             && copy.phase() != VolumeCopy.Phase.INSTALLED);
@@ -107,7 +112,9 @@ final class CopySender implements VolumeExchange {
     private VolumeCopy recentlyAllowed(String caller, String name) {
         Transfer known = transfers.get(name);
         Instant now = node.clock().instant();
-        if (known != null && known.copy().node().equals(caller) && now.isBefore(known.checked().plus(TRUST))) {
+        if (known != null
+                && known.copy().node().equals(caller)
+                && now.isBefore(known.checked().plus(TRUST))) {
             return known.copy();
         }
         VolumeCopy copy = allowed(caller, name);
@@ -119,9 +126,15 @@ final class CopySender implements VolumeExchange {
     private CompletableFuture<byte[]> offer(VolumeCopy copy, Wire.Question question) {
         Transfer transfer = transfers.compute(
                 copy.name(),
-                (_, last) -> last != null && (last.question().equals(question) || !last.offer().isDone())
+                (_, last) -> last != null
+                                && (last.question().equals(question)
+                                        || !last.offer().isDone())
                         ? last
-                        : new Transfer(question, copy, node.clock().instant(), blocking(() -> prepare(copy, question).bytes())));
+                        : new Transfer(
+                                question,
+                                copy,
+                                node.clock().instant(),
+                                blocking(() -> prepare(copy, question).bytes())));
         CompletableFuture<byte[]> answer = transfer.question().equals(question)
                 ? transfer.offer().copy()
                 : transfer.offer().handle((_, _) -> new byte[0]);
@@ -195,7 +208,8 @@ final class CopySender implements VolumeExchange {
                     answer.write(Wire.ZEROS);
                 } else {
                     answer.write(Wire.DATA);
-                    answer.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(checksum).array());
+                    answer.writeBytes(
+                            ByteBuffer.allocate(Long.BYTES).putLong(checksum).array());
                     answer.writeBytes(block);
                 }
             }
@@ -215,13 +229,19 @@ final class CopySender implements VolumeExchange {
     /** Deletes the versions that nobody will read, and all of them if the disk is nearly full. Blocks. */
     void tidy() throws IOException {
         Instant old = node.clock().instant().minus(TRUST.multipliedBy(6));
-        transfers.values().removeIf(transfer -> transfer.offer().isDone() && transfer.checked().isBefore(old));
+        transfers
+                .values()
+                .removeIf(transfer ->
+                        transfer.offer().isDone() && transfer.checked().isBefore(old));
         for (Path folder : files.allOutgoing()) {
             String name = String.valueOf(folder.getFileName());
             Transfer transfer = transfers.get(name);
             boolean isFull = !node.pool().hasRoom(0);
             if ((transfer == null || transfer.offer().isDone()) && (isFull || !isNeeded(name, transfer != null))) {
-                LOG.info("deleting what was kept for the next transfer of {}{}", name, isFull ? ": the disk is nearly full" : "");
+                LOG.info(
+                        "deleting what was kept for the next transfer of {}{}",
+                        name,
+                        isFull ? ": the disk is nearly full" : "");
                 FileTrees.delete(folder);
             }
         }

@@ -29,12 +29,14 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
             discard(copy);
             return end(status, Phase.DISCARDED, "");
         }
-        boolean hasVolume = !copy.volume().isEmpty() && node.volumes().find(copy.volume(), copy.form()).isPresent();
+        boolean hasVolume = !copy.volume().isEmpty()
+                && node.volumes().find(copy.volume(), copy.form()).isPresent();
         if (copy.purpose() == Purpose.FORMER) {
             end(status, hasVolume ? Phase.READY : Phase.LOST, "");
             return now.plus(FORMER_LOOK);
         }
-        boolean isSourceless = copy.sourceNode().isEmpty() && copy.sourceBackup().isEmpty();
+        boolean isSourceless =
+                copy.sourceNode().isEmpty() && copy.sourceBackup().isEmpty();
         if (files.isExecuted(copy) || (isSourceless && copy.purpose() == Purpose.MOVE)) {
             deleteFiles(copy);
             return hasVolume ? end(status, Phase.INSTALLED, "") : lost(copy, status);
@@ -43,12 +45,15 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
             return backUp(copy, status, progress);
         }
         Optional<Path> file = files.file(copy.name());
-        boolean isFixed = copy.purpose() == Purpose.SNAPSHOT || (copy.purpose() == Purpose.STANDBY && copy.install() == Install.AS_IT_IS);
+        boolean isFixed = copy.purpose() == Purpose.SNAPSHOT
+                || (copy.purpose() == Purpose.STANDBY && copy.install() == Install.AS_IT_IS);
         boolean wasComplete = copy.phase() == Phase.READY || copy.phase() == Phase.LOST;
         if (file.isEmpty() && (isSourceless || (isFixed && (wasComplete || copy.install() == Install.AS_IT_IS)))) {
             return lost(copy, status); // a snapshot that is taken again would show another moment
         }
-        if (copy.purpose() == Purpose.MOVE && copy.form() == VolumeForm.DIRECTORY && copy.install() == Install.NOT_YET
+        if (copy.purpose() == Purpose.MOVE
+                && copy.form() == VolumeForm.DIRECTORY
+                && copy.install() == Install.NOT_YET
                 && copy.sourceCopy().isEmpty()) {
             return end(status, Phase.READY, ""); // it can be copied only when its pods have stopped
         }
@@ -128,7 +133,8 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
         }
         VolumeArchive archive = archive();
         Optional<Path> kept = files.file(copy.name())
-                .filter(file -> CopyFiles.version(file) > now.minus(copy.interval()).toEpochMilli());
+                .filter(file ->
+                        CopyFiles.version(file) > now.minus(copy.interval()).toEpochMilli());
         if (kept.isEmpty()) {
             Optional<Path> outdated = files.file(copy.name());
             if (outdated.isPresent()) {

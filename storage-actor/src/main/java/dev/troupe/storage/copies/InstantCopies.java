@@ -38,7 +38,8 @@ record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands
                 }
                 Blocks.align(content, draft, pool); // most of the work, while the pods go on
             }
-            boolean asksPods = copy.purpose() != VolumeCopy.Purpose.STANDBY && copy.purpose() != VolumeCopy.Purpose.MOVE;
+            boolean asksPods =
+                    copy.purpose() != VolumeCopy.Purpose.STANDBY && copy.purpose() != VolumeCopy.Purpose.MOVE;
             try (CopyPrograms.Hold _ = commands.begin(asksPods ? volumes.pods(volume) : List.of());
                     CopyPrograms.Hold _ = volumes.hold(volume)) {
                 long version = Math.max(clock.millis(), folder.newest().orElse(0L) + 1);

@@ -68,7 +68,8 @@ public final class NodeCopies {
             InstantSource clock,
             Executor threads) {
         List<StoredObject> orders() {
-            return feed.list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name)).objects();
+            return feed.list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name))
+                    .objects();
         }
     }
 
@@ -111,7 +112,9 @@ public final class NodeCopies {
                         : new Known(order.revision(), spec, now, 0);
                 known.put(name, last);
             }
-            if (!last.due().isAfter(now) && (running.size() < MAX_RUNNING || last.spec().has("install")) && running.add(name)) {
+            if (!last.due().isAfter(now)
+                    && (running.size() < MAX_RUNNING || last.spec().has("install"))
+                    && running.add(name)) {
                 int failures = last.failures();
                 node.threads().execute(() -> attempt(name, failures));
             }
@@ -124,7 +127,11 @@ public final class NodeCopies {
         VolumeCopy copy = null;
         Instant next = null;
         try {
-            copy = new VolumeCopy(node.objects().get(VolumeCopy.key(name)).toCompletableFuture().join().tree());
+            copy = new VolumeCopy(node.objects()
+                    .get(VolumeCopy.key(name))
+                    .toCompletableFuture()
+                    .join()
+                    .tree());
             ObjectNode status = Json.object();
             Instant due = step.run(copy, status, new Reporter(copy, status));
             report(copy, status);
@@ -155,7 +162,8 @@ public final class NodeCopies {
         long revision = Long.parseLong("0" + ObjectMetaView.of(copy.tree()).resourceVersion());
         return node.feed()
                 .find(VolumeCopy.key(copy.name()))
-                .filter(order -> order.revision() < revision || order.view().path("spec").equals(copy.tree().path("spec")))
+                .filter(order -> order.revision() < revision
+                        || order.view().path("spec").equals(copy.tree().path("spec")))
                 .isPresent();
     }
 
@@ -174,7 +182,9 @@ public final class NodeCopies {
     private void report(VolumeCopy copy, ObjectNode status) {
         JsonNode before = copy.tree().path("status");
         if (status.properties().stream()
-                .allMatch(field -> before.path(field.getKey()).asText("").equals(field.getValue().asText("")))) {
+                .allMatch(field -> before.path(field.getKey())
+                        .asText("")
+                        .equals(field.getValue().asText("")))) {
             return;
         }
         ObjectNode patch = Json.object();
@@ -183,7 +193,11 @@ public final class NodeCopies {
         WriteOptions options = WriteOptions.internal("node-agent", node.clock().instant());
         node.objects()
                 .write(new WriteRequest.Patch(
-                        VolumeCopy.key(copy.name()), "status", WriteRequest.PatchType.MERGE, Json.write(patch), options))
+                        VolumeCopy.key(copy.name()),
+                        "status",
+                        WriteRequest.PatchType.MERGE,
+                        Json.write(patch),
+                        options))
                 .toCompletableFuture()
                 .join();
     }
@@ -212,7 +226,9 @@ public final class NodeCopies {
             status.put("copiedBytes", copiedBytes).put("totalBytes", totalBytes);
             if (node.clock().instant().isAfter(due)) {
                 ObjectNode progress = status.deepCopy().putNull("message");
-                reportIfPossible(copy, copy.phase() == Phase.PENDING ? progress.put("phase", Words.of(Phase.COPYING)) : progress);
+                reportIfPossible(
+                        copy,
+                        copy.phase() == Phase.PENDING ? progress.put("phase", Words.of(Phase.COPYING)) : progress);
                 due = node.clock().instant().plus(PROGRESS);
             }
         }
@@ -250,9 +266,14 @@ public final class NodeCopies {
                 .min(Comparator.comparing(copy -> copy.contentTime().orElse(Instant.MIN)));
         if (oldest.isPresent()) {
             String message = "the node " + node.name() + " has deleted this copy, because its disk is nearly full";
-            report(oldest.get(), Json.object().put("phase", Words.of(Phase.LOST)).put("message", message));
+            report(
+                    oldest.get(),
+                    Json.object().put("phase", Words.of(Phase.LOST)).put("message", message));
             step.deleteFiles(oldest.get());
-            LOG.warn("deleted the copy {} of the claim {}: the disk is nearly full", oldest.get().name(), oldest.get().claim());
+            LOG.warn(
+                    "deleted the copy {} of the claim {}: the disk is nearly full",
+                    oldest.get().name(),
+                    oldest.get().claim());
         }
     }
 }

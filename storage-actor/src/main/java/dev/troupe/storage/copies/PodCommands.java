@@ -63,16 +63,20 @@ public final class PodCommands {
             if (text.isBlank()) {
                 continue;
             }
-            List<String> names = pod.asPod().spec().containers().stream().map(ContainerView::name).toList();
+            List<String> names = pod.asPod().spec().containers().stream()
+                    .map(ContainerView::name)
+                    .toList();
             String container = pod.metadata().annotations().getOrDefault(CONTAINER, names.getFirst());
             String failure = names.contains(container)
-                    ? containers.run(pod.header().uid(), container, command(text), LIMIT)
+                    ? containers
+                            .run(pod.header().uid(), container, command(text), LIMIT)
                             .exceptionally(Failures::text)
                             .toCompletableFuture()
                             .join()
                     : "it has no container " + container;
             if (!failure.isEmpty()) {
-                failures.add("the command " + annotation + " of the pod " + pod.key().name() + " has failed: " + failure);
+                failures.add(
+                        "the command " + annotation + " of the pod " + pod.key().name() + " has failed: " + failure);
             }
         }
         return failures;

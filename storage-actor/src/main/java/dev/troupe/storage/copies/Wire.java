@@ -60,7 +60,10 @@ final class Wire {
                     .array());
             for (int start = blocks.nextSetBit(0); start >= 0; ) {
                 int end = blocks.nextClearBit(start);
-                out.writeBytes(ByteBuffer.allocate(2 * Integer.BYTES).putInt(start).putInt(end).array());
+                out.writeBytes(ByteBuffer.allocate(2 * Integer.BYTES)
+                        .putInt(start)
+                        .putInt(end)
+                        .array());
                 start = blocks.nextSetBit(end);
             }
             return out.toByteArray();

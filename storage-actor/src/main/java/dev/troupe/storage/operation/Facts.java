@@ -92,7 +92,8 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
         return copies(volume).stream()
                 .map(copy -> new VolumeCopy(copy.view()))
                 .filter(copy -> copy.purpose() == VolumeCopy.Purpose.STANDBY && !copy.isToBeDiscarded())
-                .sorted(Comparator.comparing((VolumeCopy copy) -> copy.contentTime().orElse(Instant.MIN))
+                .sorted(Comparator.comparing(
+                                (VolumeCopy copy) -> copy.contentTime().orElse(Instant.MIN))
                         .reversed())
                 .toList();
     }
@@ -101,7 +102,8 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
     Stream<VolumeCopy> promotable(StoredObject volume) {
         String home = home(volume);
         return standbys(volume.key().name()).stream()
-                .filter(copy -> copy.phase() == VolumeCopy.Phase.READY && !copy.node().equals(home))
+                .filter(copy ->
+                        copy.phase() == VolumeCopy.Phase.READY && !copy.node().equals(home))
                 .filter(copy -> isReady(copy.node()));
     }
 
@@ -110,8 +112,12 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
         if (claims.isEmpty()) {
             return List.of();
         }
-        List<ResourceKey> keys = claims.stream().map(claim -> claim.claim().key()).toList();
-        return feed.list(FeedFilter.of(Resources.PODS).inNamespace(keys.getFirst().namespace())).objects().stream()
+        List<ResourceKey> keys =
+                claims.stream().map(claim -> claim.claim().key()).toList();
+        return feed
+                .list(FeedFilter.of(Resources.PODS).inNamespace(keys.getFirst().namespace()))
+                .objects()
+                .stream()
                 .filter(pod -> PodClaims.mayExist(pod) && !hasEnded(pod))
                 .filter(pod -> LocalClaim.claimsOf(pod).stream().anyMatch(keys::contains))
                 .toList();

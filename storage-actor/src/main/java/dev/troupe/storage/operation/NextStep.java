@@ -43,7 +43,9 @@ sealed interface NextStep {
     static NextStep finalizer(StoredObject object, String finalizer, boolean isWanted) {
         ObjectNode patch = Json.object();
         ArrayNode list = patch.putObject("metadata").putArray("finalizers");
-        object.metadata().finalizers().stream().filter(other -> !other.equals(finalizer)).forEach(list::add);
+        object.metadata().finalizers().stream()
+                .filter(other -> !other.equals(finalizer))
+                .forEach(list::add);
         if (isWanted) {
             list.add(finalizer);
         }
@@ -60,6 +62,9 @@ sealed interface NextStep {
     static Report enter(VolumeOperation operation, VolumeOperation.Phase phase, String message, Instant now) {
         return new Report(
                 operation,
-                Json.object().put("phase", Words.of(phase)).put("phaseTime", now.toString()).put("message", message));
+                Json.object()
+                        .put("phase", Words.of(phase))
+                        .put("phaseTime", now.toString())
+                        .put("message", message));
     }
 }

@@ -35,15 +35,18 @@ record NodeChoice(String node, String obstacle) {
      */
     static NodeChoice of(Facts facts, List<LocalClaim> group, String only, List<String> preferred) {
         String home = facts.home(group.getFirst().volume());
-        String seed = group.stream().map(LocalClaim::volumeName).sorted().findFirst().orElseThrow();
-        List<StoredObject> pods =
-                facts.pods(group).stream().filter(pod -> !pod.header().terminating()).toList();
+        String seed =
+                group.stream().map(LocalClaim::volumeName).sorted().findFirst().orElseThrow();
+        List<StoredObject> pods = facts.pods(group).stream()
+                .filter(pod -> !pod.header().terminating())
+                .toList();
         Map<String, String> obstacles = new TreeMap<>();
         List<String> able = new ArrayList<>();
         for (StoredObject node : facts.nodes()) {
             String name = node.key().name();
             if (!name.equals(home) && (only.isEmpty() || only.equals(name))) {
-                obstacle(facts, node, group, pods).ifPresentOrElse(why -> obstacles.put(name, why), () -> able.add(name));
+                obstacle(facts, node, group, pods)
+                        .ifPresentOrElse(why -> obstacles.put(name, why), () -> able.add(name));
             }
         }
         if (!able.isEmpty() && !pods.isEmpty()) {
@@ -85,8 +88,10 @@ record NodeChoice(String node, String obstacle) {
                 return Optional.of("lacks loop devices or e2fsprogs");
             }
             StoredObject storageClass = claim.storageClass();
-            if (storageClass != null && !StorageClass.of(storageClass).allows(node.header().labels())) {
-                return Optional.of("is not allowed by the class " + storageClass.key().name());
+            if (storageClass != null
+                    && !StorageClass.of(storageClass).allows(node.header().labels())) {
+                return Optional.of(
+                        "is not allowed by the class " + storageClass.key().name());
             }
         }
         return pods.stream()
@@ -95,7 +100,8 @@ record NodeChoice(String node, String obstacle) {
                 .map(claim -> Json.text(claim.view().path("spec"), "volumeName"))
                 .flatMap(volume -> facts.find(Resources.PERSISTENT_VOLUMES, volume).stream())
                 .filter(volume -> !VolumeHome.isLocal(volume.view()))
-                .filter(volume -> !Volume.of(volume).isUsableOn(name, node.header().labels()))
+                .filter(volume ->
+                        !Volume.of(volume).isUsableOn(name, node.header().labels()))
                 .findFirst()
                 .map(volume -> "cannot reach the pod's volume " + volume.key().name());
     }

@@ -60,7 +60,8 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
 
     NextStep createIncoming(LocalClaim claim, Purpose purpose) {
         ObjectNode copy = claim.draftCopy(name("next", claim.volumeName()), purpose, operation.target());
-        ObjectNode spec = Json.child(copy, "spec").put("pooled", VolumeHome.wantsPool(claim.volume().view()));
+        ObjectNode spec = Json.child(copy, "spec")
+                .put("pooled", VolumeHome.wantsPool(claim.volume().view()));
         switch (operation.type()) {
             case MOVE ->
                 spec.putObject("source").put("nodeName", operation.source()).put("volumeName", claim.volumeName());
@@ -74,7 +75,9 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
     }
 
     private NextStep create(ObjectNode copy) {
-        Json.child(copy, "metadata").putObject("labels").put(LABEL, operation.object().header().uid());
+        Json.child(copy, "metadata")
+                .putObject("labels")
+                .put(LABEL, operation.object().header().uid());
         return new NextStep.Create(VolumeCopy.key(ObjectMetaView.of(copy).name()), copy);
     }
 
@@ -90,11 +93,15 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
 
     /** Whether the old node is off, or has said whether it has content. */
     boolean isSourceKnown() {
-        return facts.isFenced(operation.source()) || formerPhase() == VolumeCopy.Phase.READY || formerPhase() == VolumeCopy.Phase.LOST;
+        return facts.isFenced(operation.source())
+                || formerPhase() == VolumeCopy.Phase.READY
+                || formerPhase() == VolumeCopy.Phase.LOST;
     }
 
     VolumeCopy.Phase formerPhase() {
-        return former(operation.volumes().getFirst()).map(copy -> view(copy).phase()).orElse(VolumeCopy.Phase.PENDING);
+        return former(operation.volumes().getFirst())
+                .map(copy -> view(copy).phase())
+                .orElse(VolumeCopy.Phase.PENDING);
     }
 
     List<VolumeCopy> incoming() {
@@ -106,17 +113,21 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
 
     boolean allAre(VolumeCopy.Phase phase) {
         return incoming().stream().allMatch(copy -> copy.phase() == phase)
-                && (operation.type() == Type.PROMOTE || incoming().size() == operation.volumes().size());
+                && (operation.type() == Type.PROMOTE
+                        || incoming().size() == operation.volumes().size());
     }
 
     NextStep createUndoSnapshot(ResourceKey key) {
-        ObjectNode snapshot = Json.object().put("apiVersion", "snapshot.storage.k8s.io/v1").put("kind", "VolumeSnapshot");
+        ObjectNode snapshot =
+                Json.object().put("apiVersion", "snapshot.storage.k8s.io/v1").put("kind", "VolumeSnapshot");
         snapshot.putObject("metadata")
                 .put("name", key.name())
                 .put("namespace", key.namespace())
                 .putObject("labels")
                 .put("local.troupe.dev/created-by", "undo");
-        snapshot.putObject("spec").putObject("source").put("persistentVolumeClaimName", operation.claim().name());
+        snapshot.putObject("spec")
+                .putObject("source")
+                .put("persistentVolumeClaimName", operation.claim().name());
         return new NextStep.Create(key, snapshot);
     }
 

@@ -28,7 +28,9 @@ final class OperationEnd {
             return operation.volumes().stream()
                     .flatMap(volume -> release(copies, volume).stream())
                     .findFirst()
-                    .or(() -> copies.fetched().filter(copy -> !view(copy).isToBeDiscarded()).map(NextStep::discard))
+                    .or(() -> copies.fetched()
+                            .filter(copy -> !view(copy).isToBeDiscarded())
+                            .map(NextStep::discard))
                     .orElseGet(() -> NextStep.finalizer(operation.object(), Facts.FINALIZER, false));
         }
         if (operation.object().header().terminating()) {
@@ -42,7 +44,9 @@ final class OperationEnd {
                 .flatMap(volume -> LocalClaim.ofVolume(facts.feed(), volume).stream())
                 .filter(claim -> !facts.home(claim.volume()).equals(operation.source()))
                 .toList();
-        return new OperationPods(facts, operation, facts.pods(moved)).deleteMisplaced().orElse(new NextStep.Wait(left));
+        return new OperationPods(facts, operation, facts.pods(moved))
+                .deleteMisplaced()
+                .orElse(new NextStep.Wait(left));
     }
 
     private static Optional<NextStep> release(OperationCopies copies, String name) {
@@ -68,7 +72,9 @@ final class OperationEnd {
         return facts.find(Resources.PERSISTENT_VOLUMES, name)
                 .filter(volume -> VolumeHome.isClosed(volume.view()))
                 .<NextStep>map(volume -> NextStep.holder(volume, facts.home(volume)))
-                .or(() -> copies.former(name).filter(copy -> !view(copy).isToBeDiscarded()).map(NextStep.Delete::new));
+                .or(() -> copies.former(name)
+                        .filter(copy -> !view(copy).isToBeDiscarded())
+                        .map(NextStep.Delete::new));
     }
 
     /** Deletes the object of a copy that is discarded, or whose node will not come back to do that. */
@@ -77,8 +83,10 @@ final class OperationEnd {
         if (!copy.isToBeDiscarded()) {
             return NextStep.NOTHING;
         }
-        Duration left = Duration.between(facts.now(), object.metadata().creationTimestamp().plus(KEPT_WITHOUT_NODE));
-        if (copy.phase() == VolumeCopy.Phase.DISCARDED || (!left.isPositive() && facts.node(copy.node()).isEmpty())) {
+        Duration left = Duration.between(
+                facts.now(), object.metadata().creationTimestamp().plus(KEPT_WITHOUT_NODE));
+        if (copy.phase() == VolumeCopy.Phase.DISCARDED
+                || (!left.isPositive() && facts.node(copy.node()).isEmpty())) {
             return new NextStep.Delete(object);
         }
         return new NextStep.Wait(left.isPositive() ? left : KEPT);
@@ -88,7 +96,8 @@ final class OperationEnd {
     static NextStep ofPod(Facts facts, StoredObject pod) {
         boolean isNeeded = LocalClaim.ofPod(facts.feed(), pod).stream()
                 .flatMap(claim -> facts.owner(claim).stream())
-                .anyMatch(owner -> owner.isDrain() && !owner.isFinished() && owner.phase() != VolumeOperation.Phase.STARTING);
+                .anyMatch(owner ->
+                        owner.isDrain() && !owner.isFinished() && owner.phase() != VolumeOperation.Phase.STARTING);
         return isNeeded || !pod.metadata().finalizers().contains(Facts.POD_FINALIZER)
                 ? NextStep.NOTHING
                 : NextStep.finalizer(pod, Facts.POD_FINALIZER, false);

@@ -41,7 +41,9 @@ final class OperationFailures {
                 || claims.stream().anyMatch(claim -> claim.claim().header().terminating())) {
             return Optional.of("the claim was deleted");
         }
-        if (claims.stream().anyMatch(claim -> !facts.isFenced(source) && !facts.home(claim.volume()).equals(source))) {
+        if (claims.stream()
+                .anyMatch(claim ->
+                        !facts.isFenced(source) && !facts.home(claim.volume()).equals(source))) {
             return Optional.of("the volume is no longer on " + source);
         }
         // An install of other content cannot be taken back, so it is completed.
@@ -51,7 +53,8 @@ final class OperationFailures {
     }
 
     private Optional<String> nodeFailure() {
-        boolean arePodsAffected = operation.phase() != Phase.COPYING || claims.stream().anyMatch(LocalClaim::isClosed);
+        boolean arePodsAffected =
+                operation.phase() != Phase.COPYING || claims.stream().anyMatch(LocalClaim::isClosed);
         if (facts.isFenced(target) || (arePodsAffected && !facts.isReady(target))) {
             return Optional.of("the node " + target + " is not ready");
         }
@@ -67,8 +70,9 @@ final class OperationFailures {
             return Optional.empty();
         }
         if (!facts.isReady(source)) {
-            return Optional.of("the node " + source + " does not answer, and may still use the volume. If its machine is"
-                    + " off, give it the taint node.kubernetes.io/out-of-service, or delete the Node");
+            return Optional.of(
+                    "the node " + source + " does not answer, and may still use the volume. If its machine is"
+                            + " off, give it the taint node.kubernetes.io/out-of-service, or delete the Node");
         }
         return Optional.of("the node " + source + " works and has the volume")
                 .filter(_ -> !source.equals(target) && copies.formerPhase() == VolumeCopy.Phase.READY);

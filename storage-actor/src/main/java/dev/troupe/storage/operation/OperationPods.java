@@ -23,7 +23,8 @@ record OperationPods(Facts facts, VolumeOperation operation, List<StoredObject> 
     List<StoredObject> users() {
         boolean isOpen = operation.phase() == VolumeOperation.Phase.COPYING;
         return all.stream()
-                .filter(pod -> pod.header().nodeName().equals(operation.source()) && !facts.isFenced(operation.source()))
+                .filter(pod ->
+                        pod.header().nodeName().equals(operation.source()) && !facts.isFenced(operation.source()))
                 .filter(pod -> isOpen
                         || isRunning(pod)
                         || !pod.metadata().creationTimestamp().isAfter(operation.phaseTime()))
@@ -66,6 +67,7 @@ record OperationPods(Facts facts, VolumeOperation operation, List<StoredObject> 
 
     /** The mirror of a static pod belongs to its Node, and its deletion stops nothing. */
     private static boolean hasController(StoredObject pod) {
-        return pod.header().owners().stream().anyMatch(owner -> owner.controller() && !owner.kind().equals("Node"));
+        return pod.header().owners().stream()
+                .anyMatch(owner -> owner.controller() && !owner.kind().equals("Node"));
     }
 }

@@ -92,16 +92,19 @@ final class OperationRun {
             if (copies.isTargetClearing(claim.volumeName())) {
                 return await("waiting for " + target + " to delete an earlier copy");
             }
-            if (operation.type() != Type.PROMOTE && copies.incoming(claim.volumeName()).isEmpty()) {
+            if (operation.type() != Type.PROMOTE
+                    && copies.incoming(claim.volumeName()).isEmpty()) {
                 boolean replaces = operation.type() == Type.REVERT
                         || (!isMove && source.equals(target) && copies.formerPhase() == VolumeCopy.Phase.READY);
                 return copies.createIncoming(claim, replaces ? Purpose.REVERT : Purpose.MOVE);
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.READY) || !facts.isReady(target)) {
-            return progress(facts.isReady(target) ? "copying to " + target : "waiting for " + target, copies.incoming());
+            return progress(
+                    facts.isReady(target) ? "copying to " + target : "waiting for " + target, copies.incoming());
         }
-        NextStep.Report stopping = enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
+        NextStep.Report stopping =
+                enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
         stopping.status().put("hadPods", !pods.all().isEmpty());
         return pods.irreplaceable()
                 .map(this::awaitDeletion)
@@ -121,10 +124,15 @@ final class OperationRun {
 
     private NextStep stopping() {
         List<StoredObject> users = pods.users();
-        if (operation.isDrain() && !users.isEmpty() && users.stream().noneMatch(pod -> pod.header().terminating())) {
-            return pods.hold().orElseGet(() -> await("waiting for the eviction of " + users.getFirst().key().name()));
+        if (operation.isDrain()
+                && !users.isEmpty()
+                && users.stream().noneMatch(pod -> pod.header().terminating())) {
+            return pods.hold()
+                    .orElseGet(() -> await("waiting for the eviction of "
+                            + users.getFirst().key().name()));
         }
-        Optional<NextStep> step = close().or(pods::stop).or(() -> pods.irreplaceable().map(this::awaitDeletion));
+        Optional<NextStep> step =
+                close().or(pods::stop).or(() -> pods.irreplaceable().map(this::awaitDeletion));
         if (step.isPresent()) {
             return step.get();
         }
@@ -132,19 +140,24 @@ final class OperationRun {
             return await("waiting for the pod " + users.getFirst().key().name() + " to stop");
         }
         NextStep.Report switching = enter(Phase.SWITCHING, "installing the volume on " + target);
-        return copies.incoming().stream().anyMatch(copy -> copy.purpose() == Purpose.REVERT) ? save(switching) : switching;
+        return copies.incoming().stream().anyMatch(copy -> copy.purpose() == Purpose.REVERT)
+                ? save(switching)
+                : switching;
     }
 
     /** Goes on when a snapshot has the content that is about to be replaced. */
     private NextStep save(NextStep.Report switching) {
         String name = VolumeOperation.name("undo", operation.object().header().uid());
         ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
-        JsonNode status = facts.feed().find(key).map(found -> found.view().path("status")).orElse(null);
+        JsonNode status =
+                facts.feed().find(key).map(found -> found.view().path("status")).orElse(null);
         if (status != null && status.path("readyToUse").asBoolean()) {
             switching.status().put("undoSnapshotName", name);
             return switching;
         }
-        String error = status == null ? "it cannot be created" : status.at("/error/message").asText();
+        String error = status == null
+                ? "it cannot be created"
+                : status.at("/error/message").asText();
         if (hasLasted(error.isEmpty() ? PATIENCE.multipliedBy(6) : PATIENCE)) {
             return fail("the snapshot " + name + " of the present content is not ready" + cause(error));
         }
@@ -169,7 +182,9 @@ final class OperationRun {
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.INSTALLED)) {
-            Optional<VolumeCopy> failing = copies.incoming().stream().filter(copy -> !copy.message().isEmpty()).findFirst();
+            Optional<VolumeCopy> failing = copies.incoming().stream()
+                    .filter(copy -> !copy.message().isEmpty())
+                    .findFirst();
             return failing.isPresent() && hasLasted(PATIENCE)
                     ? fail("the node " + target + " cannot install the volume" + cause(failing.get()))
                     : pods.stop().orElseGet(() -> progress("installing the volume on " + target, copies.incoming()));
@@ -203,7 +218,9 @@ final class OperationRun {
                         .put("key", StorageClass.HOSTNAME)
                         .put("operator", "In")
                         .putArray("values")
-                        .add(facts.node(target).map(node -> VolumeHome.hostname(node.view())).orElse(target));
+                        .add(facts.node(target)
+                                .map(node -> VolumeHome.hostname(node.view()))
+                                .orElse(target));
                 return move;
             }
         }
@@ -215,7 +232,8 @@ final class OperationRun {
         if (facts.isFenced(target)) {
             return fail("the node " + target + " is out of service" + kept);
         }
-        if (operation.object().header().terminating() || claims.size() < operation.volumes().size()) {
+        if (operation.object().header().terminating()
+                || claims.size() < operation.volumes().size()) {
             return enter(Phase.SUCCEEDED, "the volume has moved to " + target + kept);
         }
         boolean hadPods = operation.object().view().at("/status/hadPods").asBoolean();
@@ -235,7 +253,8 @@ final class OperationRun {
     }
 
     private NextStep succeed() {
-        Optional<Instant> time = Stream.concat(copies.fetched().map(OperationCopies::view).stream(), copies.incoming().stream())
+        Optional<Instant> time = Stream.concat(
+                        copies.fetched().map(OperationCopies::view).stream(), copies.incoming().stream())
                 .flatMap(copy -> copy.contentTime().stream())
                 .findFirst();
         String undo = operation.status("undoSnapshotName");
@@ -243,17 +262,23 @@ final class OperationRun {
                 Phase.SUCCEEDED,
                 "the volume is on " + target + " with "
                         + time.map(moment -> "its content of " + moment).orElse("content of unknown age")
-                        + (undo.isEmpty() ? ". Later writes are not in it" : ". The snapshot " + undo + " has the former one"));
+                        + (undo.isEmpty()
+                                ? ". Later writes are not in it"
+                                : ". The snapshot " + undo + " has the former one"));
         time.ifPresent(moment -> done.status().put("contentTime", moment.toString()));
         return done;
     }
 
     private Optional<NextStep> close() {
-        return claims.stream().filter(claim -> !claim.isClosed()).findFirst().map(claim -> NextStep.holder(claim.volume(), ""));
+        return claims.stream()
+                .filter(claim -> !claim.isClosed())
+                .findFirst()
+                .map(claim -> NextStep.holder(claim.volume(), ""));
     }
 
     private boolean hasSwitched(LocalClaim claim) {
-        return !source.equals(target) && claim.volume().metadata().annotation(VolumeHome.HOLDER).equals(target);
+        return !source.equals(target)
+                && claim.volume().metadata().annotation(VolumeHome.HOLDER).equals(target);
     }
 
     private LocalClaim first() {
@@ -265,14 +290,24 @@ final class OperationRun {
     }
 
     private NextStep progress(String work, List<VolumeCopy> of) {
-        String message = work + of.stream().map(OperationCopies::cause).filter(why -> !why.isEmpty()).findFirst().orElse("");
+        String message = work
+                + of.stream()
+                        .map(OperationCopies::cause)
+                        .filter(why -> !why.isEmpty())
+                        .findFirst()
+                        .orElse("");
         long copied = of.stream().mapToLong(VolumeCopy::copiedBytes).sum();
         long total = of.stream().mapToLong(VolumeCopy::totalBytes).sum();
         JsonNode status = operation.object().view().path("status");
-        return status.path("copiedBytes").asLong() == copied && status.path("totalBytes").asLong() == total
+        return status.path("copiedBytes").asLong() == copied
+                        && status.path("totalBytes").asLong() == total
                 ? await(message)
                 : new NextStep.Report(
-                        operation, Json.object().put("message", message).put("copiedBytes", copied).put("totalBytes", total));
+                        operation,
+                        Json.object()
+                                .put("message", message)
+                                .put("copiedBytes", copied)
+                                .put("totalBytes", total));
     }
 
     private NextStep await(String message) {
@@ -289,6 +324,8 @@ final class OperationRun {
         String undo = operation.status("undoSnapshotName");
         return enter(
                 Phase.FAILED,
-                undo.isEmpty() ? why : why + ". The content may have been replaced; the snapshot " + undo + " has the former one");
+                undo.isEmpty()
+                        ? why
+                        : why + ". The content may have been replaced; the snapshot " + undo + " has the former one");
     }
 }

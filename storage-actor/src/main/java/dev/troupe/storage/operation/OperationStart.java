@@ -52,20 +52,24 @@ final class OperationStart {
 
     private static NextStep decide(Facts facts, VolumeOperation operation) {
         LocalClaim claim = LocalClaim.find(facts.feed(), operation.claim()).orElse(null);
-        if (claim != null && claim.claim().header().owners().stream().noneMatch(owner -> owner.kind().equals("Pod"))) {
+        if (claim != null
+                && claim.claim().header().owners().stream()
+                        .noneMatch(owner -> owner.kind().equals("Pod"))) {
             return new OperationStart(facts, operation, claim).decide();
         }
         String why = claim != null
                 ? "belongs to a pod, and ends with it"
                 : facts.feed().find(operation.claim()).isEmpty() ? "does not exist" : "has no local volume";
-        return NextStep.enter(operation, Phase.FAILED, "the claim " + operation.claim().name() + " " + why, facts.now());
+        return NextStep.enter(
+                operation, Phase.FAILED, "the claim " + operation.claim().name() + " " + why, facts.now());
     }
 
     private NextStep decide() {
         for (LocalClaim needed : operation.type() == Type.MOVE ? group : List.of(claim)) {
             Optional<VolumeOperation> owner = facts.owner(needed);
             if (owner.isPresent()) {
-                return await("waiting for the operation " + owner.get().object().key().name());
+                return await("waiting for the operation "
+                        + owner.get().object().key().name());
             }
         }
         if (facts.isReady(home) && !facts.canCopy(home)) {
@@ -87,8 +91,9 @@ final class OperationStart {
             return fail("the volume's node " + home + " is not ready");
         }
         // Volumes that are elsewhere stay, and draw the others to their node.
-        List<LocalClaim> moving =
-                group.stream().filter(other -> facts.home(other.volume()).equals(home)).toList();
+        List<LocalClaim> moving = group.stream()
+                .filter(other -> facts.home(other.volume()).equals(home))
+                .toList();
         for (LocalClaim other : moving) {
             String name = other.claim().key().name();
             if (operation.isDrain() && !other.policy().movesOnDrain()) {
@@ -106,7 +111,10 @@ final class OperationStart {
             return fail(choice.obstacle());
         }
         NextStep.Report start = start(choice.node());
-        moving.stream().skip(1).map(LocalClaim::volumeName).forEach(start.status().putArray("otherVolumeNames")::add);
+        moving.stream()
+                .skip(1)
+                .map(LocalClaim::volumeName)
+                .forEach(start.status().putArray("otherVolumeNames")::add);
         return start;
     }
 
@@ -132,8 +140,11 @@ final class OperationStart {
         List<String> handle = facts.find(Facts.SNAPSHOT_CONTENTS, Json.text(status, "boundVolumeSnapshotContentName"))
                 .map(StoredObject::view)
                 .filter(content -> content.at("/spec/driver").asText().equals(LocalVolumes.DRIVER))
-                .filter(content -> content.at("/spec/volumeSnapshotRef/uid").asText().equals(snapshot.header().uid()))
-                .map(content -> List.of(content.at("/status/snapshotHandle").asText().split("/", -1)))
+                .filter(content -> content.at("/spec/volumeSnapshotRef/uid")
+                        .asText()
+                        .equals(snapshot.header().uid()))
+                .map(content ->
+                        List.of(content.at("/status/snapshotHandle").asText().split("/", -1)))
                 .orElse(List.of());
         if (handle.size() != 3 || handle.contains("")) {
             return fail("the snapshot " + name + " is not bound to a snapshot of a local volume");
@@ -161,7 +172,10 @@ final class OperationStart {
                 .filter(copy -> asked.isEmpty() || copy.node().equals(asked))
                 .findFirst();
         if (standby.isPresent()) {
-            return from(start(standby.get().node()), standby.get().node(), standby.get().name());
+            return from(
+                    start(standby.get().node()),
+                    standby.get().node(),
+                    standby.get().name());
         }
         if (asked.isEmpty()) {
             return fail("no ready node has a complete standby copy of the volume");
@@ -174,7 +188,8 @@ final class OperationStart {
     /** It waits for nodes, because they come one by one to a cluster that was made from a backup. */
     private NextStep restore() {
         Optional<String> archive = facts.nodes().stream()
-                .filter(node -> node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"))
+                .filter(node ->
+                        node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"))
                 .map(node -> node.key().name())
                 .filter(facts::isReady)
                 .min(Comparator.comparing(node -> !node.equals(home)));
@@ -190,8 +205,12 @@ final class OperationStart {
     }
 
     private NextStep.Report start(String target) {
-        NextStep.Report start = NextStep.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
-        start.status().put("volumeName", claim.volumeName()).put("sourceNodeName", home).put("nodeName", target);
+        NextStep.Report start =
+                NextStep.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
+        start.status()
+                .put("volumeName", claim.volumeName())
+                .put("sourceNodeName", home)
+                .put("nodeName", target);
         return start;
     }
 
@@ -203,7 +222,9 @@ final class OperationStart {
     private NextStep await(String message) {
         return message.equals(operation.message())
                 ? NextStep.NOTHING
-                : new NextStep.Report(operation, Json.object().put("phase", Words.of(Phase.PENDING)).put("message", message));
+                : new NextStep.Report(
+                        operation,
+                        Json.object().put("phase", Words.of(Phase.PENDING)).put("message", message));
     }
 
     private NextStep fail(String why) {

@@ -68,7 +68,9 @@ final class Standby {
         }
         // A failed attempt is repeated only with a changed order, or with newer content.
         String name = VolumeOperation.name(
-                "promote", copy.name(), copy.contentTime() + "/" + ObjectMetaView.of(copy.tree()).generation());
+                "promote",
+                copy.name(),
+                copy.contentTime() + "/" + ObjectMetaView.of(copy.tree()).generation());
         ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, of.namespace(), name);
         return facts.feed().find(key).isPresent()
                 ? check()
@@ -108,11 +110,15 @@ final class Standby {
                 ? NodeChoice.of(facts, group, "", ofOthers)
                 : new NodeChoice("", "its node runs a version that cannot copy volumes");
         if (choice.node().isEmpty()) {
-            return new NextStep.Warn(claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
+            return new NextStep.Warn(
+                    claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
         }
         // The revision tells it from earlier copies on the same node, whose objects are gone.
         String name = VolumeOperation.name(
-                "standby", claim.volume().header().uid(), choice.node(), Long.toString(facts.feed().head()));
+                "standby",
+                claim.volume().header().uid(),
+                choice.node(),
+                Long.toString(facts.feed().head()));
         ObjectNode copy = claim.draftCopy(name, VolumeCopy.Purpose.STANDBY, choice.node());
         follow(Json.child(copy, "spec"), interval);
         return new NextStep.Create(VolumeCopy.key(name), copy);
@@ -128,9 +134,11 @@ final class Standby {
             return new NextStep.Wait(RECHECK);
         }
         VolumeCopy newest = copies.getFirst();
-        String age = newest.contentTime().map(time -> "has the content of " + time).orElse("is not complete");
+        String age =
+                newest.contentTime().map(time -> "has the content of " + time).orElse("is not complete");
         String cause = newest.message().isEmpty() ? "" : ": " + newest.message();
-        return new NextStep.Warn(claim.claim(), "StandbyTooOld", "The standby copy on " + newest.node() + " " + age + cause);
+        return new NextStep.Warn(
+                claim.claim(), "StandbyTooOld", "The standby copy on " + newest.node() + " " + age + cause);
     }
 
     private static NextStep discard(Facts facts, VolumeCopy copy) {
@@ -138,6 +146,8 @@ final class Standby {
     }
 
     private static NextStep change(Facts facts, VolumeCopy copy, ObjectNode spec) {
-        return facts.find(Resources.VOLUME_COPIES, copy.name()).map(object -> NextStep.spec(object, spec)).orElse(NextStep.NOTHING);
+        return facts.find(Resources.VOLUME_COPIES, copy.name())
+                .map(object -> NextStep.spec(object, spec))
+                .orElse(NextStep.NOTHING);
     }
 }

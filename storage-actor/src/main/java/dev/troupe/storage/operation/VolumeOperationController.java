@@ -67,7 +67,8 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
                         Resources.NODES,
                         Facts.SNAPSHOTS)
                 .map(FeedFilter::of);
-        return Stream.concat(whole, Stream.of(FeedFilter.of(Resources.PODS).matching(PodClaims::mayExist))).toList();
+        return Stream.concat(whole, Stream.of(FeedFilter.of(Resources.PODS).matching(PodClaims::mayExist)))
+                .toList();
     }
 
     @Override
@@ -86,8 +87,10 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
             case Resources.PERSISTENT_VOLUME_CLAIMS ->
                 wakeVolume(Json.text(object.view().path("spec"), "volumeName"), queue);
             case Resources.STORAGE_CLASSES ->
-                context.feed().list(FeedFilter.of(Resources.PERSISTENT_VOLUMES)).objects().forEach(
-                        volume -> queue.accept(volume.key()));
+                context.feed()
+                        .list(FeedFilter.of(Resources.PERSISTENT_VOLUMES))
+                        .objects()
+                        .forEach(volume -> queue.accept(volume.key()));
             case Resources.NODES -> {
                 StoredObject before = change.previous();
                 if (!exists || before == null || !summary(before).equals(summary(object))) {
@@ -119,7 +122,8 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
 
     private void copyChanged(StoredObject object, boolean exists, Consumer<ResourceKey> queue) {
         VolumeCopy copy = new VolumeCopy(object.view());
-        if (copy.purpose() == VolumeCopy.Purpose.STANDBY || object.header().labels().containsKey(OperationCopies.LABEL)) {
+        if (copy.purpose() == VolumeCopy.Purpose.STANDBY
+                || object.header().labels().containsKey(OperationCopies.LABEL)) {
             index(copyNames, copy.volume(), copy.name(), exists);
             if (!copyNames.containsKey(copy.volume())) {
                 deletedVolumes.remove(copy.volume());
@@ -135,7 +139,10 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
         deletedVolumes.remove(name);
         if (!exists
                 && copyNames.containsKey(name)
-                && volume.view().at("/spec/persistentVolumeReclaimPolicy").asText().equals("Delete")) {
+                && volume.view()
+                        .at("/spec/persistentVolumeReclaimPolicy")
+                        .asText()
+                        .equals("Delete")) {
             deletedVolumes.add(name);
         }
         queue.accept(volume.key());
@@ -167,16 +174,21 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
-        Facts facts = new Facts(context.feed(), placement, copyNames, context.clock().instant());
+        Facts facts =
+                new Facts(context.feed(), placement, copyNames, context.clock().instant());
         Optional<StoredObject> object = context.feed().find(key);
         return take(
                 switch (key.resource()) {
                     case Resources.NAMESPACES -> OperationStart.next(facts, key.name());
                     case Resources.PERSISTENT_VOLUMES ->
                         Standby.next(facts, key.name(), object.isEmpty() && deletedVolumes.contains(key.name()));
-                    case Resources.VOLUME_COPIES -> object.map(copy -> OperationEnd.ofCopy(facts, copy)).orElse(NextStep.NOTHING);
-                    case Resources.PODS -> object.map(pod -> OperationEnd.ofPod(facts, pod)).orElse(NextStep.NOTHING);
-                    default -> object.map(found -> next(facts, new VolumeOperation(found))).orElse(NextStep.NOTHING);
+                    case Resources.VOLUME_COPIES ->
+                        object.map(copy -> OperationEnd.ofCopy(facts, copy)).orElse(NextStep.NOTHING);
+                    case Resources.PODS ->
+                        object.map(pod -> OperationEnd.ofPod(facts, pod)).orElse(NextStep.NOTHING);
+                    default ->
+                        object.map(found -> next(facts, new VolumeOperation(found)))
+                                .orElse(NextStep.NOTHING);
                 });
     }
 
@@ -204,16 +216,18 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
     private CompletionStage<ReconcileResult> take(NextStep step) {
         return switch (step) {
             case NextStep.Create(ResourceKey key, ObjectNode object) ->
-                writer.create(key, object).handle((written, refused) ->
-                        refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
+                writer.create(key, object)
+                        .handle((written, refused) ->
+                                refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
             case NextStep.Merge(StoredObject object, ObjectNode patch) ->
                 ReconcileResult.of(writer.merge(object.key(), unchanged(object, patch)));
             case NextStep.Report(VolumeOperation operation, ObjectNode status) -> {
                 ObjectNode patch = unchanged(operation.object(), Json.object().set("status", status));
-                yield ReconcileResult.of(writer.status(operation.object().key(), patch).thenApply(written -> {
-                    announce(operation.phase(), new VolumeOperation(written.object()));
-                    return written;
-                }));
+                yield ReconcileResult.of(writer.status(operation.object().key(), patch)
+                        .thenApply(written -> {
+                            announce(operation.phase(), new VolumeOperation(written.object()));
+                            return written;
+                        }));
             }
             case NextStep.Delete(StoredObject object) -> ReconcileResult.of(writer.deleteUnchanged(object));
             case NextStep.Warn(StoredObject regarding, String reason, String message) -> {
@@ -232,11 +246,13 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
     private void announce(Phase before, VolumeOperation operation) {
         Phase phase = operation.phase();
         if (phase != before && (phase == Phase.COPYING || operation.isFinished())) {
-            String reason = "Volume" + Words.of(operation.type()) + (operation.isFinished() ? Words.of(phase) : "Started");
+            String reason =
+                    "Volume" + Words.of(operation.type()) + (operation.isFinished() ? Words.of(phase) : "Started");
             String type = phase == Phase.FAILED ? "Warning" : "Normal";
             context.feed()
                     .find(operation.claim())
-                    .ifPresent(claim -> context.events().record(claim, "", type, reason, operation.message(), COMPONENT));
+                    .ifPresent(
+                            claim -> context.events().record(claim, "", type, reason, operation.message(), COMPONENT));
         }
     }
 }

@@ -69,7 +69,9 @@ final class ClaimedVolume {
             throw refusal(claimName, "persistentvolume \"" + volumeName + "\" is not bound to this claim");
         }
         String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
-        if (VolumeHome.isLocal(volume) && !holder.isEmpty() && !holder.equals(pod.getSpec().getNodeName())) {
+        if (VolumeHome.isLocal(volume)
+                && !holder.isEmpty()
+                && !holder.equals(pod.getSpec().getNodeName())) {
             throw refusal(claimName, "persistentvolume \"" + volumeName + "\" has moved to the node " + holder);
         }
         checkUse(PersistentVolumeSource.isBlock(volume));

@@ -69,7 +69,14 @@ public sealed interface VolumeSpec {
      * @param policy what happens to its content when the PersistentVolume is deleted
      * @param isBlock whether it is a block device, and not a folder
      */
-    record LocalVolume(String name, String volume, String policy, SizeLimit limit, long sizeBytes, boolean isBlock, boolean wantsPool)
+    record LocalVolume(
+            String name,
+            String volume,
+            String policy,
+            SizeLimit limit,
+            long sizeBytes,
+            boolean isBlock,
+            boolean wantsPool)
             implements VolumeSpec {}
 
     /**

@@ -27,6 +27,7 @@ public record FeedObjects(ChangeFeed feed, Consumer<ResourceKey> read) implement
     public List<StoredObject> list(String resource, String namespace) {
         read.accept(new ResourceKey(resource, namespace, ALL));
         FeedFilter filter = FeedFilter.of(resource);
-        return feed.list(namespace.isEmpty() ? filter : filter.inNamespace(namespace)).objects();
+        return feed.list(namespace.isEmpty() ? filter : filter.inNamespace(namespace))
+                .objects();
     }
 }

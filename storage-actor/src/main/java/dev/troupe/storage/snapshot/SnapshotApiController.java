@@ -97,7 +97,8 @@ public final class SnapshotApiController implements Reconciler<ResourceKey> {
         }
         // The kind of the class is "not found" until the node of its entity knows it, so each refusal is repeated.
         return writer.create(key, manifest(key.name()))
-                .handle((written, refused) -> refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
+                .handle((written, refused) ->
+                        refused == null ? ReconcileResult.wrote(written) : ReconcileResult.FAILED);
     }
 
     private static ObjectNode manifest(String name) {

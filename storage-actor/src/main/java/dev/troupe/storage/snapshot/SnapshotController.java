@@ -25,7 +25,11 @@ public final class SnapshotController extends StepReconciler {
         super(
                 context,
                 "volume-snapshot-controller",
-                Set.of(SnapshotView.RESOURCE, ContentView.RESOURCE, Resources.VOLUME_COPIES, Resources.PERSISTENT_VOLUME_CLAIMS));
+                Set.of(
+                        SnapshotView.RESOURCE,
+                        ContentView.RESOURCE,
+                        Resources.VOLUME_COPIES,
+                        Resources.PERSISTENT_VOLUME_CLAIMS));
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {

@@ -57,7 +57,9 @@ abstract class StepReconciler implements Reconciler<ResourceKey> {
             nodes.remove(key);
         } else if (key.resource().equals(Resources.NODES)) {
             NodeFacts facts = new NodeFacts(
-                    VolumeHome.hostname(object.view()), object.asNode().isWorking(), StorageObjects.makesCopies(object));
+                    VolumeHome.hostname(object.view()),
+                    object.asNode().isWorking(),
+                    StorageObjects.makesCopies(object));
             if (facts.equals(nodes.put(key, facts))) {
                 return;
             }

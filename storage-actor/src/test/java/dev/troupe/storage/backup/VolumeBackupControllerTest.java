@@ -77,7 +77,7 @@ class VolumeBackupControllerTest {
         put("""
             {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "annotations": {"local.troupe.dev/archive": "%s"}},
              "status": {"declaredFeatures": ["%s"], "conditions": [{"type": "Ready", "status": "%s"}]}}""".formatted(
-                        name, hasArchive, String.join("\",\"", ClusterVersion.NODE_FEATURES), isReady ? "True" : "Unknown"));
+                name, hasArchive, String.join("\",\"", ClusterVersion.NODE_FEATURES), isReady ? "True" : "Unknown"));
     }
 
     private void volumeOn(String node) {
@@ -94,8 +94,8 @@ class VolumeBackupControllerTest {
     private void policy(String value) {
         cluster.edit(
                 CLAIM,
-                claim -> Json.child(Json.child(claim, "metadata"), "annotations")
-                        .put(VolumePolicy.BACKUP, value));
+                claim ->
+                        Json.child(Json.child(claim, "metadata"), "annotations").put(VolumePolicy.BACKUP, value));
     }
 
     private List<VolumeCopy> copies() {

@@ -88,7 +88,8 @@ final class ModelNodes {
         String own = copy.node() + "/" + copy.name();
         String live = copy.node() + "/" + copy.volume();
         if (copy.isToBeDiscarded()) {
-            files.remove(copy.purpose() == Purpose.FORMER && !home(copy.volume()).equals(copy.node()) ? live : own);
+            files.remove(
+                    copy.purpose() == Purpose.FORMER && !home(copy.volume()).equals(copy.node()) ? live : own);
             return Phase.DISCARDED;
         }
         if (copy.purpose() == Purpose.FORMER) {
@@ -109,7 +110,8 @@ final class ModelNodes {
                 && isUnused
                 && (copy.install() == Install.AS_IT_IS || source != null);
         boolean follows = copy.purpose() == Purpose.STANDBY && copy.install() == Install.NOT_YET;
-        if (source != null && (!files.containsKey(own) || follows || (mayInstall && copy.install() == Install.LATEST))) {
+        if (source != null
+                && (!files.containsKey(own) || follows || (mayInstall && copy.install() == Install.LATEST))) {
             files.put(own, new ArrayList<>(source));
         }
         if (!files.containsKey(own)) {
@@ -131,7 +133,8 @@ final class ModelNodes {
         List<String> volumes = volumes(pod);
         String home = home(volumes.getFirst());
         boolean isOpen = volumes.stream()
-                .allMatch(name -> !VolumeHome.isClosed(volume(name).view()) && home(name).equals(home));
+                .allMatch(name ->
+                        !VolumeHome.isClosed(volume(name).view()) && home(name).equals(home));
         if (away.contains(node)) {
             return;
         }
@@ -140,11 +143,15 @@ final class ModelNodes {
             objects.remove(pod.key());
         } else if (node.isEmpty() && isOpen) {
             objects.edit(pod.key(), tree -> tree.withObject("/spec").put("nodeName", home));
-        } else if (isOpen && node.equals(home) && volumes.stream().allMatch(name -> files.containsKey(node + "/" + name))) {
+        } else if (isOpen
+                && node.equals(home)
+                && volumes.stream().allMatch(name -> files.containsKey(node + "/" + name))) {
             objects.edit(pod.key(), tree -> tree.withObject("/status").put("phase", "Running"));
         }
         for (String volume : volumes) {
-            assertThat(writers(volume).stream().map(each -> each.header().nodeName()).distinct())
+            assertThat(writers(volume).stream()
+                            .map(each -> each.header().nodeName())
+                            .distinct())
                     .as("the nodes that write " + volume)
                     .hasSizeLessThan(2);
         }

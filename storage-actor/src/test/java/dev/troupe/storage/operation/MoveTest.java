@@ -31,7 +31,8 @@ class MoveTest {
         cluster.assertRunsOn("n2", "first", "last");
         assertThat(cluster.nodes.files).containsOnlyKeys("n2/data");
         assertThat(cluster.copies()).isEmpty();
-        assertThat(cluster.events.messages("VolumeMoveSucceeded")).containsExactly("the volume has moved from n1 to n2");
+        assertThat(cluster.events.messages("VolumeMoveSucceeded"))
+                .containsExactly("the volume has moved from n1 to n2");
         cluster.pass(Duration.ofDays(1));
         assertThat(cluster.objects.find(move)).isEmpty();
     }
@@ -97,7 +98,8 @@ class MoveTest {
     @Test
     void aPodThatWasBoundToTheOldNodeIsReplaced() {
         cluster.runUntil(cluster.request(Type.MOVE, "nodeName", "n2"), Phase.STARTING);
-        cluster.objects.edit(cluster.pod().key(), tree -> tree.withObject("/spec").put("nodeName", "n1"));
+        cluster.objects.edit(
+                cluster.pod().key(), tree -> tree.withObject("/spec").put("nodeName", "n1"));
         cluster.settle();
         cluster.assertRunsOn("n2", "first");
     }

@@ -57,7 +57,8 @@ final class OperatedCluster {
         for (String name : List.of("n1", "n2", "n3")) {
             objects.create(Builders.node(name)
                     .annotation(SizeLimit.KEY, "file-system")
-                    .with(node -> ClusterVersion.NODE_FEATURES.forEach(node.withArray("/status/declaredFeatures")::add)));
+                    .with(node ->
+                            ClusterVersion.NODE_FEATURES.forEach(node.withArray("/status/declaredFeatures")::add)));
         }
         objects.create(json("""
                 {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "standard"},
@@ -114,7 +115,8 @@ final class OperatedCluster {
                  "status": {"readyToUse": true, "boundVolumeSnapshotContentName": "%s"}}""".formatted(name)));
         objects.put(ResourceKey.clusterScoped(Facts.SNAPSHOT_CONTENTS, name), json("""
                 {"spec": {"driver": "local.troupe.dev", "volumeSnapshotRef": {"uid": "%s"}},
-                 "status": {"snapshotHandle": "%s/FileSystem/%s"}}""".formatted(snapshot.header().uid(), home, name)));
+                 "status": {"snapshotHandle": "%s/FileSystem/%s"}}""".formatted(
+                        snapshot.header().uid(), home, name)));
     }
 
     void restart() {
@@ -122,7 +124,8 @@ final class OperatedCluster {
         subscriptions.clear();
         queue.clear();
         timers.clear();
-        controller = new VolumeOperationController(new Controller.Context(objects, objects, events, clock), (_, _, _) -> unfit);
+        controller = new VolumeOperationController(
+                new Controller.Context(objects, objects, events, clock), (_, _, _) -> unfit);
         for (FeedFilter filter : controller.watched()) {
             subscriptions.add(objects.follow(filter, change -> controller.changed(change, queue::add)));
         }
@@ -177,7 +180,9 @@ final class OperatedCluster {
     }
 
     void replacePod() {
-        if (!wanted.isEmpty() && objects.committed(Resources.PODS).stream().allMatch(pod -> pod.header().terminating())) {
+        if (!wanted.isEmpty()
+                && objects.committed(Resources.PODS).stream()
+                        .allMatch(pod -> pod.header().terminating())) {
             objects.create(Builders.pod("shop", "db-" + ++names).with(pod -> {
                 pod.withArray("/metadata/ownerReferences").add(json("""
                         {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "db", "uid": "u", "controller": true}"""));
@@ -224,7 +229,9 @@ final class OperatedCluster {
     }
 
     List<VolumeCopy> copies() {
-        return objects.committed(Resources.VOLUME_COPIES).stream().map(OperationCopies::view).toList();
+        return objects.committed(Resources.VOLUME_COPIES).stream()
+                .map(OperationCopies::view)
+                .toList();
     }
 
     void annotate(ResourceKey key, String name, String value) {
@@ -249,17 +256,21 @@ final class OperatedCluster {
 
     void fence(String name) {
         setReady(name, false);
-        objects.edit(node(name), tree -> tree.withArray("/spec/taints")
-                .addObject()
-                .put("key", "node.kubernetes.io/out-of-service")
-                .put("effect", "NoExecute"));
+        objects.edit(
+                node(name),
+                tree -> tree.withArray("/spec/taints")
+                        .addObject()
+                        .put("key", "node.kubernetes.io/out-of-service")
+                        .put("effect", "NoExecute"));
         objects.committed(Resources.PODS).stream()
                 .filter(pod -> pod.header().nodeName().equals(name))
                 .forEach(pod -> objects.erase(pod.key()));
     }
 
     void assertRunsOn(String node, String... writes) {
-        assertThat(nodes.writers("data")).extracting(pod -> pod.header().nodeName()).containsExactly(node);
+        assertThat(nodes.writers("data"))
+                .extracting(pod -> pod.header().nodeName())
+                .containsExactly(node);
         assertThat(nodes.home("data")).isEqualTo(node);
         assertThat(VolumeHome.isClosed(nodes.volume("data").view())).isFalse();
         assertThat(content("data")).containsExactly(writes);

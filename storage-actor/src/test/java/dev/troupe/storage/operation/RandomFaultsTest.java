@@ -73,10 +73,15 @@ class RandomFaultsTest {
             case 2 -> any(cluster.objects.committed(Resources.PODS), cluster.nodes::run);
             case 3 -> {
                 cluster.replacePod();
-                any(VOLUMES, volume -> cluster.nodes.writers(volume).forEach(pod -> {
-                    cluster.nodes.files.get(pod.header().nodeName() + "/" + volume).add("w" + step);
-                    written.get(volume).add("w" + step);
-                }));
+                any(
+                        VOLUMES,
+                        volume -> cluster.nodes.writers(volume).forEach(pod -> {
+                            cluster.nodes
+                                    .files
+                                    .get(pod.header().nodeName() + "/" + volume)
+                                    .add("w" + step);
+                            written.get(volume).add("w" + step);
+                        }));
             }
             default -> any(cluster.queue, cluster::reconcile);
         }
@@ -108,7 +113,9 @@ class RandomFaultsTest {
         String before = homes.put(volume, home);
         if (!home.equals(before)) {
             moves++;
-            assertThat(cluster.nodes.files.get(before + "/" + volume)).as("the old copy").isEqualTo(written.get(volume));
+            assertThat(cluster.nodes.files.get(before + "/" + volume))
+                    .as("the old copy")
+                    .isEqualTo(written.get(volume));
             if (VolumeOperation.in(cluster.objects, "shop").stream()
                     .anyMatch(operation -> operation.type() == Type.PROMOTE
                             && operation.phase() == VolumeOperation.Phase.SWITCHING
@@ -117,9 +124,12 @@ class RandomFaultsTest {
                 written.put(volume, new ArrayList<>(cluster.content(volume)));
             }
         }
-        assertThat(cluster.content(volume).equals(written.get(volume))).as("all writes are in " + volume).isTrue();
+        assertThat(cluster.content(volume).equals(written.get(volume)))
+                .as("all writes are in " + volume)
+                .isTrue();
         List<VolumeCopy.Phase> standbys = cluster.copies().stream()
-                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.STANDBY && copy.volume().equals(volume))
+                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.STANDBY
+                        && copy.volume().equals(volume))
                 .filter(copy -> !copy.isToBeDiscarded())
                 .map(VolumeCopy::phase)
                 .toList();

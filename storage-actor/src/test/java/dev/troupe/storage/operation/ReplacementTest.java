@@ -81,7 +81,8 @@ class ReplacementTest {
     @Test
     void aPromotionCanAdoptWhatANodeStillHas() {
         cluster.nodes.files.put("n2/data", cluster.nodes.files.remove("n1/data"));
-        assertThat(cluster.run(Type.PROMOTE, "nodeName", "n3").message()).isEqualTo("the node n3 does not have the content");
+        assertThat(cluster.run(Type.PROMOTE, "nodeName", "n3").message())
+                .isEqualTo("the node n3 does not have the content");
         assertThat(cluster.run(Type.PROMOTE, "nodeName", "n2").message()).contains("content of unknown age");
         cluster.assertRunsOn("n2", "first");
     }

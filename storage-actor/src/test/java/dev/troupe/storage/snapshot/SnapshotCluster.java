@@ -61,7 +61,8 @@ final class SnapshotCluster implements AutoCloseable {
         testKit.spawn(SnapshotController.create(context));
         testKit.spawn(SnapshotScheduleController.create(context));
         for (String name : List.of("n1", "n2")) {
-            ObjectNode node = Builders.node(name).label(StorageClass.HOSTNAME, name).tree();
+            ObjectNode node =
+                    Builders.node(name).label(StorageClass.HOSTNAME, name).tree();
             node.withObject("/metadata/annotations").put(SizeLimit.KEY, "file-system");
             ObjectNode status = Json.child(node, "status");
             Conditions.set(status, "Ready", true, clock.instant());
@@ -80,7 +81,9 @@ final class SnapshotCluster implements AutoCloseable {
 
     void installApi() {
         testKit.spawn(SnapshotApiController.create(context));
-        await().until(() -> objects.committed(SnapshotView.CLASSES).size() == 1 && kinds.find(SnapshotView.RESOURCE) != null && kinds.find(ContentView.RESOURCE) != null);
+        await().until(() -> objects.committed(SnapshotView.CLASSES).size() == 1
+                && kinds.find(SnapshotView.RESOURCE) != null
+                && kinds.find(ContentView.RESOURCE) != null);
     }
 
     ResourceKey create(String resource, String yaml) {

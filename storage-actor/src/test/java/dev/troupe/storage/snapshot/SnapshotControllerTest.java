@@ -61,7 +61,8 @@ class SnapshotControllerTest {
         Taken taken = take();
         assertThat(cluster.field(taken.snapshot(), "/status/restoreSize")).isEqualTo("1Gi");
         assertThat(cluster.field(taken.snapshot(), "/status/creationTime")).isEqualTo("2026-01-01T00:00:00Z");
-        assertThat(cluster.field(taken.snapshot(), "/spec/volumeSnapshotClassName")).isEqualTo("standard");
+        assertThat(cluster.field(taken.snapshot(), "/spec/volumeSnapshotClassName"))
+                .isEqualTo("standard");
         assertThat(cluster.field(taken.content(), "/status/snapshotHandle"))
                 .isEqualTo("n1/FileSystem/" + taken.copy().name());
         assertThat(cluster.field(taken.copy(), "/spec/source/volumeName"))
@@ -80,7 +81,8 @@ class SnapshotControllerTest {
         ResourceKey snapshot = cluster.snapshot("first", OF_DATA);
         ResourceKey copy = cluster.answer(cluster.awaitOrder(), "Copying", "no space");
         cluster.objects.delete(claim);
-        cluster.awaitField(snapshot, "/status/error/message", "local.troupe.dev: the node n1 cannot copy yet: no space");
+        cluster.awaitField(
+                snapshot, "/status/error/message", "local.troupe.dev: the node n1 cannot copy yet: no space");
         assertThat(cluster.objects.find(claim)).isPresent();
         cluster.answer(copy, "Ready", "");
         cluster.awaitField(snapshot, "/status/error/message", "");
@@ -96,7 +98,9 @@ class SnapshotControllerTest {
         cluster.awaitGone(taken.snapshot());
         cluster.objects.delete(taken.content());
         cluster.awaitGone(taken.content());
-        assertThat(CopySteps.trouble(new VolumeCopy(cluster.objects.delete(taken.copy()).view()))).isEmpty();
+        assertThat(CopySteps.trouble(
+                        new VolumeCopy(cluster.objects.delete(taken.copy()).view())))
+                .isEmpty();
 
         content(LocalVolumes.DRIVER, handle, "shop");
         ResourceKey found = cluster.snapshot("found", "source: {volumeSnapshotContentName: old}");
@@ -124,7 +128,8 @@ class SnapshotControllerTest {
         ResourceKey own = cluster.snapshot("own", OF_DATA + ", volumeSnapshotClassName: gone");
         cluster.awaitEvent("SnapshotNotReady", "the VolumeSnapshotClass gone does not exist");
         cluster.awaitField(own, READY, "false");
-        StoredObject theirs = cluster.objects.edit(own, tree -> tree.withObject("/status/error").put("message", "no"));
+        StoredObject theirs = cluster.objects.edit(
+                own, tree -> tree.withObject("/status/error").put("message", "no"));
         take();
         for (StoredObject object : List.of(content, foreign, theirs)) {
             assertThat(cluster.objects.existing(object.key())).isEqualTo(object);
@@ -136,7 +141,8 @@ class SnapshotControllerTest {
         Taken taken = take();
         ResourceKey restored = cluster.claim("restored", "n2", "2Gi", FROM_SNAPSHOT);
         ResourceKey copy = cluster.awaitOrder();
-        assertThat(cluster.field(copy, "/spec/source/copyName")).isEqualTo(taken.copy().name());
+        assertThat(cluster.field(copy, "/spec/source/copyName"))
+                .isEqualTo(taken.copy().name());
         cluster.objects.delete(taken.snapshot());
         cluster.answer(copy, "Copying", "n1 does not answer");
         cluster.awaitEvent("ProvisioningFailed", "n1 does not answer");
@@ -155,7 +161,8 @@ class SnapshotControllerTest {
     @Test
     void aCopyThatIsReadIsNotDiscarded() {
         Taken taken = take();
-        ResourceKey reader = cluster.create(Resources.VOLUME_COPIES, """
+        ResourceKey reader = cluster.create(
+                Resources.VOLUME_COPIES, """
                 {apiVersion: troupe.dev/v1, kind: VolumeCopy, metadata: {name: reader},
                  spec: {purpose: Revert, form: FileSystem, nodeName: n2, volumeName: v,
                         source: {nodeName: n1, copyName: %s}}}""".formatted(taken.copy().name()));
@@ -171,7 +178,8 @@ class SnapshotControllerTest {
 
     @Test
     void theCloneOfADeletedClaimIsDiscardedAndForgottenAWeekAfterItsNode() {
-        ResourceKey clone = cluster.claim("clone", "n2", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
+        ResourceKey clone =
+                cluster.claim("clone", "n2", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
         ResourceKey copy = cluster.awaitOrder();
         assertThat(cluster.field(copy, "/spec/source/volumeName"))
                 .isEqualTo(cluster.volumeOf(claim).name());

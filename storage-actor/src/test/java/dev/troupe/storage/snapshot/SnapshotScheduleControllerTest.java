@@ -59,7 +59,9 @@ class SnapshotScheduleControllerTest {
         cluster.answer(cluster.awaitOrder(), "Ready", "");
         cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
         answer("000000", "Ready");
-        assertThat(VolumeHome.wantsPool(cluster.objects.existing(cluster.volumeOf(claim)).view())).isTrue();
+        assertThat(VolumeHome.wantsPool(
+                        cluster.objects.existing(cluster.volumeOf(claim)).view()))
+                .isTrue();
         pass(10);
         answer("001000", "Lost");
         assertThat(nextStep()).isEqualTo(new StorageStep.Wait(Duration.ofMinutes(10)));
@@ -88,7 +90,9 @@ class SnapshotScheduleControllerTest {
         cluster.awaitEvent("VolumePolicyIgnored", "lacks the definition");
         ResourceKey unused = cluster.claim("unused", "n2", "1Gi", "");
         cluster.awaitField(unused, "/status/phase", "Bound");
-        assertThat(VolumeHome.wantsPool(cluster.objects.existing(cluster.volumeOf(unused)).view())).isTrue();
+        assertThat(VolumeHome.wantsPool(
+                        cluster.objects.existing(cluster.volumeOf(unused)).view()))
+                .isTrue();
         cluster.installApi();
         answer("000000", "Ready");
         awaitSnapshots("000000");

@@ -77,9 +77,7 @@ public final class UndoPlanner {
         if (step.action() != Action.DELETE) {
             return Optional.of(Note.lost(key, "creating it again would take a new snapshot under the old name"));
         }
-        return named
-                ? Optional.empty()
-                : Optional.of(Note.left(key, "undo deletes a snapshot only if you name it"));
+        return named ? Optional.empty() : Optional.of(Note.left(key, "undo deletes a snapshot only if you name it"));
     }
 
     /** Who undoes a thief's work has often just revoked the thief's credentials, and under the same name. */

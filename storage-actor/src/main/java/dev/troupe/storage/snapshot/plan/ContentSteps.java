@@ -64,7 +64,8 @@ public final class ContentSteps {
         String handle = content.volumeHandle();
         Optional<StoredObject> found = objects.list(Resources.PERSISTENT_VOLUMES, "").stream()
                 .filter(each -> VolumeHome.isLocal(each.view())
-                        && Json.text(each.view().at("/spec/csi"), "volumeHandle").equals(handle))
+                        && Json.text(each.view().at("/spec/csi"), "volumeHandle")
+                                .equals(handle))
                 .findFirst();
         if (found.isEmpty()) {
             return Statuses.failed(content.object(), "the volume " + handle + " does not exist", now);
@@ -120,7 +121,9 @@ public final class ContentSteps {
                 .put("readyToUse", isReady);
         if (isReady) {
             copy.contentTime()
-                    .ifPresent(time -> status.put("creationTime", Duration.between(Instant.EPOCH, time).toNanos()));
+                    .ifPresent(time -> status.put(
+                            "creationTime",
+                            Duration.between(Instant.EPOCH, time).toNanos()));
             Quantity capacity = Quantity.parseOrNull(object.metadata().annotation(CAPACITY));
             if (capacity != null || copy.form() == VolumeForm.BLOCK) {
                 status.put("restoreSize", capacity == null ? copy.sizeBytes() : capacity.value());

@@ -69,7 +69,8 @@ public record ContentView(StoredObject object) {
     /** Whether it is bound to this snapshot or waits for it. Only this keeps out the users of other namespaces. */
     boolean isFor(SnapshotView snapshot) {
         return text("/spec/volumeSnapshotRef/namespace").equals(snapshot.namespace())
-                && text("/spec/volumeSnapshotRef/name").equals(snapshot.object().key().name())
+                && text("/spec/volumeSnapshotRef/name")
+                        .equals(snapshot.object().key().name())
                 && (snapshotUid().isEmpty() || snapshotUid().equals(snapshot.uid()));
     }
 

@@ -50,7 +50,8 @@ public final class CopySteps {
     }
 
     static StorageStep giveUp(StoredObject copy) {
-        return new StorageStep.Patch(copy, own(StorageStep.annotate(copy, UNWANTED, "true").changes()));
+        return new StorageStep.Patch(
+                copy, own(StorageStep.annotate(copy, UNWANTED, "true").changes()));
     }
 
     public static StorageStep next(StoredObject object, StorageObjects objects, Instant now) {
@@ -65,7 +66,8 @@ public final class CopySteps {
             if (objects.find(Resources.NODES, copy.node()).isPresent()) {
                 return StorageStep.NOTHING;
             }
-            Duration left = Duration.between(now, object.metadata().creationTimestamp().plus(WAIT_FOR_NODE));
+            Duration left =
+                    Duration.between(now, object.metadata().creationTimestamp().plus(WAIT_FOR_NODE));
             return left.isPositive() ? new StorageStep.Wait(left) : new StorageStep.Delete(object);
         }
         if (copy.purpose() == VolumeCopy.Purpose.NEW) {
@@ -97,7 +99,8 @@ public final class CopySteps {
                                         || other.phase() == VolumeCopy.Phase.COPYING))
                 || objects.list(ContentView.RESOURCE, "").stream()
                         .map(ContentView::new)
-                        .anyMatch(content -> content.isLocal() && content.copyName().equals(name));
+                        .anyMatch(content ->
+                                content.isLocal() && content.copyName().equals(name));
     }
 
     private static StorageStep discard(StoredObject copy) {

@@ -43,8 +43,9 @@ public sealed interface DataSource {
         boolean isSnapshot = key.resource().equals(SnapshotView.RESOURCE);
         String subject = (isSnapshot ? "the snapshot " : "the claim ") + key.name();
         return objects.find(key)
-                .map(found ->
-                        isSnapshot ? ofSnapshot(new SnapshotView(found), subject, objects) : ofClaim(found, subject, objects))
+                .map(found -> isSnapshot
+                        ? ofSnapshot(new SnapshotView(found), subject, objects)
+                        : ofClaim(found, subject, objects))
                 .orElseGet(() -> new Unusable(subject + " does not exist"));
     }
 

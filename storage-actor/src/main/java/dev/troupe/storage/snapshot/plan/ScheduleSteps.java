@@ -51,14 +51,17 @@ public final class ScheduleSteps {
     /** Empty unless the claim has a local volume. */
     public static Optional<ScheduleSteps> of(StoredObject claim, StorageObjects objects) {
         return objects.volumeOf(claim)
-                .filter(volume -> VolumeHome.isLocal(volume.view()) && !claim.header().terminating())
+                .filter(volume ->
+                        VolumeHome.isLocal(volume.view()) && !claim.header().terminating())
                 .map(volume -> new ScheduleSteps(claim, volume, objects));
     }
 
     public static VolumePolicy policy(StoredObject claim, StorageObjects objects) {
         return new VolumePolicy(
                 claim.metadata().annotations(),
-                objects.classOf(claim).map(found -> found.metadata().annotations()).orElse(Map.of()));
+                objects.classOf(claim)
+                        .map(found -> found.metadata().annotations())
+                        .orElse(Map.of()));
     }
 
     public List<String> problems() {
@@ -80,7 +83,10 @@ public final class ScheduleSteps {
                 .toList();
         List<SnapshotView> scheduled = newestFirst.stream()
                 .filter(snapshot -> snapshot.createdBy().equals(SnapshotView.SCHEDULE)
-                        && snapshot.object().metadata().annotation(VOLUME).equals(volume.key().name()))
+                        && snapshot.object()
+                                .metadata()
+                                .annotation(VOLUME)
+                                .equals(volume.key().name()))
                 .toList();
         Stream<SnapshotView> ofUndo = newestFirst.stream()
                 .filter(snapshot -> snapshot.createdBy().equals("undo") && snapshot.isReady())
@@ -102,15 +108,19 @@ public final class ScheduleSteps {
         Stream<SnapshotView> lost = scheduled.stream().skip(1).filter(snapshot -> snapshot.isLost(objects));
         Stream<SnapshotView> stuck = scheduled.stream()
                 .filter(snapshot -> isUnfinished(snapshot) && !now.isBefore(deadline(snapshot, schedule)) && canTake());
-        Stream<SnapshotView> old = scheduled.stream().filter(SnapshotView::isReady).skip(schedule.keep());
+        Stream<SnapshotView> old =
+                scheduled.stream().filter(SnapshotView::isReady).skip(schedule.keep());
         return Stream.concat(Stream.concat(lost, stuck), old);
     }
 
     private StorageStep take(VolumePolicy.Schedule schedule, List<SnapshotView> scheduled, Instant now) {
-        Optional<SnapshotView> unfinished = scheduled.stream().filter(this::isUnfinished).findFirst();
+        Optional<SnapshotView> unfinished =
+                scheduled.stream().filter(this::isUnfinished).findFirst();
         Instant due = unfinished
                 .map(snapshot -> deadline(snapshot, schedule))
-                .orElseGet(() -> scheduled.isEmpty() ? now : scheduled.getFirst().created().plus(schedule.every()));
+                .orElseGet(() -> scheduled.isEmpty()
+                        ? now
+                        : scheduled.getFirst().created().plus(schedule.every()));
         if (now.isBefore(due)) {
             return new StorageStep.Wait(Duration.between(now, due));
         }
@@ -118,15 +128,19 @@ public final class ScheduleSteps {
             return StorageStep.NOTHING;
         }
         String source = claim.key().name();
-        String name = source.substring(0, Math.min(source.length(), MAX_CLAIM_CHARS)).replaceAll("[.-]+$", "")
-                + SUFFIX.format(now);
-        ObjectNode snapshot = Json.object().put("apiVersion", SnapshotView.GROUP + "/v1").put("kind", "VolumeSnapshot");
-        ObjectNode metadata =
-                snapshot.putObject("metadata").put("namespace", claim.key().namespace()).put("name", name);
+        String name =
+                source.substring(0, Math.min(source.length(), MAX_CLAIM_CHARS)).replaceAll("[.-]+$", "")
+                        + SUFFIX.format(now);
+        ObjectNode snapshot =
+                Json.object().put("apiVersion", SnapshotView.GROUP + "/v1").put("kind", "VolumeSnapshot");
+        ObjectNode metadata = snapshot.putObject("metadata")
+                .put("namespace", claim.key().namespace())
+                .put("name", name);
         metadata.putObject("labels").put(SnapshotView.CREATED_BY, SnapshotView.SCHEDULE);
         metadata.putObject("annotations").put(VOLUME, volume.key().name());
         snapshot.putObject("spec").putObject("source").put("persistentVolumeClaimName", source);
-        return new StorageStep.Create(new ResourceKey(SnapshotView.RESOURCE, claim.key().namespace(), name), snapshot);
+        return new StorageStep.Create(
+                new ResourceKey(SnapshotView.RESOURCE, claim.key().namespace(), name), snapshot);
     }
 
     /** One that has been ready is not unfinished while its node is missing. */
@@ -151,7 +165,8 @@ public final class ScheduleSteps {
 
     private boolean hasApi() {
         return objects.find(Resources.CUSTOM_RESOURCE_DEFINITIONS, SnapshotView.RESOURCE)
-                .filter(found -> Conditions.isTrue(found.view(), "Established") && !found.header().terminating())
+                .filter(found -> Conditions.isTrue(found.view(), "Established")
+                        && !found.header().terminating())
                 .isPresent();
     }
 

@@ -64,7 +64,9 @@ public final class SnapshotSteps {
             return StorageStep.NOTHING;
         }
         if (snapshot.isTerminating()) {
-            return content.isPresent() || isMarked() ? delete(content.filter(own -> own.isFor(snapshot))) : StorageStep.NOTHING;
+            return content.isPresent() || isMarked()
+                    ? delete(content.filter(own -> own.isFor(snapshot)))
+                    : StorageStep.NOTHING;
         }
         if (content.isPresent()) {
             return follow(content.get());
@@ -97,7 +99,8 @@ public final class SnapshotSteps {
             if (chosen.isPresent()) {
                 // Kubernetes' controller reports an error for as long as a snapshot has no class.
                 ObjectNode changes = Json.object();
-                changes.putObject("spec").put("volumeSnapshotClassName", chosen.get().key().name());
+                changes.putObject("spec")
+                        .put("volumeSnapshotClassName", chosen.get().key().name());
                 return new StorageStep.Patch(snapshot.object(), changes);
             }
         } else if (!hasLocalClass()) {
@@ -118,7 +121,8 @@ public final class SnapshotSteps {
     /** The newest default class of the driver, or else the built-in one while it deletes. */
     private Optional<StoredObject> defaultClass() {
         return objects.list(SnapshotView.CLASSES, "").stream()
-                .filter(each -> isLocal(each) && each.metadata().annotation(IS_DEFAULT).equals("true"))
+                .filter(each ->
+                        isLocal(each) && each.metadata().annotation(IS_DEFAULT).equals("true"))
                 .max(Comparator.comparing(each -> each.metadata().creationTimestamp()))
                 .or(() -> objects.find(SnapshotView.CLASSES, LocalVolumes.CLASS)
                         .filter(each -> isLocal(each)
@@ -199,7 +203,8 @@ public final class SnapshotSteps {
         return objects.list(Resources.PERSISTENT_VOLUME_CLAIMS, snapshot.namespace()).stream()
                 .anyMatch(claim -> !claim.header().terminating()
                         && Json.text(claim.view().path("spec"), "volumeName").isEmpty()
-                        && DataSource.named(claim).equals(Optional.of(snapshot.object().key())));
+                        && DataSource.named(claim)
+                                .equals(Optional.of(snapshot.object().key())));
     }
 
     private boolean isProtected() {

@@ -30,7 +30,9 @@ final class Statuses {
         boolean isForeign = !present.isEmpty() && !present.startsWith(PREFIX);
         boolean isSame = wanted.properties().stream()
                 .allMatch(field -> field.getKey().equals("error")
-                        || field.getValue().asText().equals(status.path(field.getKey()).asText()));
+                        || field.getValue()
+                                .asText()
+                                .equals(status.path(field.getKey()).asText()));
         if (isSame && (isForeign || present.equals(Json.text(wanted.path("error"), "message")))) {
             return StorageStep.NOTHING;
         }

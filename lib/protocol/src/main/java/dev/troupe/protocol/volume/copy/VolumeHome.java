@@ -23,7 +23,8 @@ public final class VolumeHome {
 
     /** Whether no further pod may begin to use it. */
     public static boolean isClosed(JsonNode volume) {
-        return isLocal(volume) && "".equals(ObjectMetaView.of(volume).annotations().get(HOLDER));
+        return isLocal(volume)
+                && "".equals(ObjectMetaView.of(volume).annotations().get(HOLDER));
     }
 
     public static boolean wantsPool(JsonNode volume) {

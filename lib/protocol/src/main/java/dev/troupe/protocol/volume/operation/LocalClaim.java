@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param storageClass null if it has none, or that is missing
  */
-public record LocalClaim(StoredObject claim, StoredObject volume, @Nullable StoredObject storageClass) {
+public record LocalClaim(
+        StoredObject claim, StoredObject volume, @Nullable StoredObject storageClass) {
     /** Empty unless the claim is bound to a local volume on one node. */
     public static Optional<LocalClaim> find(ChangeFeed feed, ResourceKey key) {
         StoredObject claim = feed.find(key).orElse(null);
@@ -35,7 +36,10 @@ public record LocalClaim(StoredObject claim, StoredObject volume, @Nullable Stor
         return named(feed, Resources.PERSISTENT_VOLUMES, Json.text(claim.view().path("spec"), "volumeName"))
                 .filter(volume -> VolumeHome.isLocal(volume.view())
                         && VolumeHome.hostnames(volume.view()).size() == 1
-                        && volume.view().at("/spec/claimRef/uid").asText().equals(claim.header().uid()))
+                        && volume.view()
+                                .at("/spec/claimRef/uid")
+                                .asText()
+                                .equals(claim.header().uid()))
                 .map(volume -> new LocalClaim(claim, volume, storageClass));
     }
 
@@ -61,7 +65,8 @@ public record LocalClaim(StoredObject claim, StoredObject volume, @Nullable Stor
         return pod.asPod().spec().volumes().stream()
                 .flatMap(volume -> Stream.ofNullable(volume.claimName()))
                 .distinct()
-                .map(name -> new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name))
+                .map(name -> new ResourceKey(
+                        Resources.PERSISTENT_VOLUME_CLAIMS, pod.key().namespace(), name))
                 .toList();
     }
 
