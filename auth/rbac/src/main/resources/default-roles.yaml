@@ -187,6 +187,8 @@ roles:
       - read node.k8s.io runtimeclasses
       - get resource.k8s.io resourceclaims
       - write resource.k8s.io resourceslices
+      - get troupe.dev volumecopies
+      - patch troupe.dev volumecopies/status
   system:node-proxier:
     rules:
       - list,watch core services,endpoints

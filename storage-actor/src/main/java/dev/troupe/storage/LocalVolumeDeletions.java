@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.VolumeDeletion;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -90,6 +92,17 @@ final class LocalVolumeDeletions {
         store.close(name);
         OrphanedVolume orphan = new OrphanedVolume(name, store.content(name).toString());
         return orphans.size() < MOST_LISTED && orphans.add(orphan) && !listed.contains(orphan);
+    }
+
+    /** The folder of a copy has no VolumeCopy, as after a restoration of the cluster. */
+    void isUnordered(Path copy) throws IOException {
+        String name = String.valueOf(copy.getFileName());
+        if (VolumeDeletion.of(node, name).orElse(null) == VolumeDeletion.REQUESTED) {
+            FileTrees.delete(copy);
+            LOG.info("deleted the copy {}", name);
+        } else if (orphans.size() < MOST_LISTED) {
+            orphans.add(new OrphanedVolume(name, copy.toString()));
+        }
     }
 
     private boolean mayDelete(String name) throws IOException {

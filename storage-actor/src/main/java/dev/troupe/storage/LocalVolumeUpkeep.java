@@ -11,6 +11,7 @@ import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.storage.copies.CopyFiles;
 import dev.troupe.storage.plan.ClaimResize;
 import dev.troupe.storage.plan.PersistentVolumeSource;
 import dev.troupe.storage.plan.VolumeHolder;
@@ -21,10 +22,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ final class LocalVolumeUpkeep {
     private record Told(String cause, boolean onClaim, Instant at) {}
 
     private final LocalVolumeStore store;
+    private final CopyFiles copies;
     private final VolumeUsers users;
     private final VolumeLookup objects;
     private final String node;
@@ -56,7 +60,8 @@ final class LocalVolumeUpkeep {
     /** The used volumes that are known not to have the type {@code local}. They spare a request too. */
     private final Set<String> otherTypes = ConcurrentHashMap.newKeySet();
 
-    LocalVolumeUpkeep(LocalVolumeStore store, VolumeUsers users, VolumeLookup objects, String node) {
+    LocalVolumeUpkeep(LocalVolumeStore store, CopyFiles copies, VolumeUsers users, VolumeLookup objects, String node) {
+        this.copies = copies;
         this.users = users;
         this.node = node;
         this.store = store;
@@ -72,6 +77,7 @@ final class LocalVolumeUpkeep {
             for (String name : store.present()) {
                 compare(name, own, copied.contains(name), deletions, unrecorded);
             }
+            listCopies(deletions);
             ObjectNode annotations = deletions.annotations().setAll(reports(own, unrecorded));
             if (!annotations.isEmpty() && !own.isMissingNode()) {
                 objects.annotateNode(node, annotations);
@@ -82,6 +88,21 @@ final class LocalVolumeUpkeep {
             used.stream().filter(name -> !otherTypes.contains(name)).forEach(this::followDevice);
         } catch (IOException | UncheckedIOException | CompletionException e) {
             LOG.warn("cannot list the volumes of this node: {}", Failures.text(e));
+        }
+    }
+
+    /** A pool that cannot be mounted must not stop the upkeep of other volumes. */
+    private void listCopies(LocalVolumeDeletions deletions) {
+        try {
+            List<Path> folders = copies.all();
+            Set<String> ordered = objects.copies(node).stream().map(copy -> copy.key().name()).collect(Collectors.toSet());
+            for (Path folder : folders) {
+                if (!ordered.contains(String.valueOf(folder.getFileName()))) {
+                    deletions.isUnordered(folder);
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot list the copies of volumes on this node: {}", Failures.text(e));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.ImageMounts;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;
+import dev.troupe.storage.copies.CopyFiles;
 import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.csi.CsiVolumes;
 import dev.troupe.storage.plan.VolumePlan;
@@ -83,7 +84,8 @@ public final class NodeVolumes implements VolumeManager {
         this.users = new VolumeUsers(pods);
         this.local = new LocalVolumeStore(state, host, pool, users, objects.clock());
         this.contents = new VolumeContents(local, users, host, objects, state);
-        this.upkeep = new LocalVolumeUpkeep(local, users, objects, csi.node());
+        CopyFiles copies = new CopyFiles(new LocalVolumeFiles(state), pool);
+        this.upkeep = new LocalVolumeUpkeep(local, copies, users, objects, csi.node());
         this.csi = csi;
         this.objects = objects;
         this.blocking = blocking;

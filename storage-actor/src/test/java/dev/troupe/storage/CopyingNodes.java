@@ -47,7 +47,6 @@ final class CopyingNodes implements AutoCloseable {
     /** The network fails when it has carried so many bytes. */
     long cutAfterBytes = Long.MAX_VALUE;
 
-    PodCommands.Containers containers = (_, _, _, _) -> CompletableFuture.completedFuture("");
     Optional<VolumeArchive> archive = Optional.empty();
 
     private final Path folder;
@@ -89,7 +88,7 @@ final class CopyingNodes implements AutoCloseable {
                     sentBytes.addAndGet(answer.length);
                     return answer;
                 });
-        PodCommands commands = new PodCommands(name, cluster, containers);
+        PodCommands commands = new PodCommands(name, cluster, (_, _, _, _) -> CompletableFuture.completedFuture(""));
         NodeCopies.Parts parts = new NodeCopies.Parts(
                 name,
                 places,

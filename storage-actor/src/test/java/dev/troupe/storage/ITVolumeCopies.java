@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.protocol.volume.VolumeDeletion;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -18,7 +20,11 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +43,8 @@ class ITVolumeCopies {
     Path folder;
 
     private final Random random = new Random(58);
+
+    @SuppressWarnings("NullAway.Init") // each test makes its own
     private CopyingNodes nodes;
 
     @AfterEach
@@ -227,6 +235,50 @@ class ITVolumeCopies {
         assertThat(nodes.copy("snapshot").phase()).isEqualTo(Phase.READY);
         assertThat(nodes.copy("third").phase()).isEqualTo(Phase.READY);
         assertBegins(nodes.mount("n1", "a"), content);
+    }
+
+    @Test
+    void aSnapshotWithoutItsOrderIsListedAndDeletedOnlyOnRequest() throws IOException {
+        nodes = new CopyingNodes(folder, VolumeForm.DIRECTORY, false);
+        write(nodes.mount("n1", "a"), 100);
+        nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}");
+        assertThat(nodes.orphans("n1")).isEmpty();
+
+        nodes.cluster.remove(VolumeCopy.key("snapshot"));
+        assertThat(nodes.orphans("n1")).containsExactly("snapshot");
+        Volumes.notify(nodes.cluster, "snapshot", VolumeDeletion.REQUESTED);
+        assertThat(nodes.orphans("n1")).isEmpty();
+    }
+
+    @Test
+    void aBackupIsTriedAgainWithTheSameCopyAndThenWaitsForItsInterval() throws IOException {
+        nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
+        List<Instant> attempts = new ArrayList<>();
+        nodes.archive = Optional.of(new VolumeArchive() {
+            @Override
+            public void store(VolumeCopy copy, Path file, Instant time) throws IOException {
+                attempts.add(time);
+                if (attempts.size() == 1) {
+                    throw new IOException("the target is away");
+                }
+            }
+
+            @Override
+            public Instant fetch(VolumeCopy copy, Path file) {
+                throw new AssertionError();
+            }
+        });
+        nodes.restart("n2", 0);
+        write(nodes.mount("n1", "a"), MEBIBYTE);
+
+        VolumeCopy failed = nodes.order("backup", Purpose.BACKUP, "n2", "{'intervalSeconds': 3600, " + OF_VOLUME + "}");
+        assertThat(failed.message()).isEqualTo("the target is away");
+        assertThat(failed.contentTime()).isEmpty();
+        assertThat(nodes.attempt("backup").contentTime()).contains(attempts.getFirst());
+        assertThat(folder.resolve("n2/volume-arrivals")).isEmptyDirectory();
+        nodes.restart("n2", 0);
+        assertThat(nodes.attempt("backup").message()).isEmpty();
+        assertThat(attempts).hasSize(2);
     }
 
     @Test

@@ -78,7 +78,7 @@ public final class ResetCommand implements Callable<Integer> {
             System.out.println(
                     keepVolumes
                             ? "These local volumes stay:"
-                            : "This DELETES these local volumes, which are in no backup. --keep-volumes keeps them, and"
+                            : "This DELETES these local volumes, which may be in no backup. --keep-volumes keeps them, and"
                                     + " kubectl get pv shows their claims:");
             volumes.forEach(path -> System.out.println("  " + path.getFileName() + " (" + path + ')'));
         }

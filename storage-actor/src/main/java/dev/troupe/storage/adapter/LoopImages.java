@@ -45,14 +45,18 @@ public final class LoopImages implements VolumeImages {
     /** Removes the block devices of all files below a folder. */
     static void detachBelow(Path folder) throws IOException {
         Path real = Files.exists(folder) ? folder.toRealPath() : folder;
-        detachAll(file -> file.startsWith(real));
+        detachAll(() -> devices(file -> file.startsWith(real)));
+    }
+
+    private interface Search {
+        List<Path> devices() throws IOException;
     }
 
     /** The kernel removes the device of a mount by itself, some time after the unmount. */
-    private static void detachAll(Predicate<Path> isWanted) throws IOException {
-        for (Path device : devices(isWanted)) {
+    private static void detachAll(Search search) throws IOException {
+        for (Path device : search.devices()) {
             Subprocess.Result result = Subprocess.run("losetup", "--detach", device.toString());
-            if (!result.ok() && devices(isWanted).contains(device)) {
+            if (!result.ok() && search.devices().contains(device)) {
                 throw new IOException("cannot detach " + device + ": " + result.said());
             }
         }
@@ -210,12 +214,24 @@ public final class LoopImages implements VolumeImages {
 
     @Override
     public Optional<Path> device(Path image) throws IOException {
-        Path real = image.toRealPath();
-        return devices(real::equals).stream().findFirst();
+        return devices(image).stream().findFirst();
+    }
+
+    /** Nodes in containers share the kernel's devices and have the same paths, so losetup must compare the inodes. */
+    private static List<Path> devices(Path image) throws IOException {
+        List<Path> found = devices(image.toRealPath()::equals);
+        if (found.isEmpty()) {
+            return found;
+        }
+        List<String> own = Subprocess.output("losetup", "--list", "--noheadings", "--output=NAME", "--associated", image.toString())
+                .lines()
+                .map(String::strip)
+                .toList();
+        return found.stream().filter(device -> own.contains(device.toString())).toList();
     }
 
     @Override
     public void detach(Path image) throws IOException {
-        detachAll(image.toRealPath()::equals);
+        detachAll(() -> devices(image));
     }
 }

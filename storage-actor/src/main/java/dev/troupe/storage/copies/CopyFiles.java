@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where this node has its copies. */
-final class CopyFiles {
+public final class CopyFiles {
     private final LocalVolumeFiles places;
     private final CopyPool pool;
 
-    CopyFiles(LocalVolumeFiles places, CopyPool pool) {
+    public CopyFiles(LocalVolumeFiles places, CopyPool pool) {
         this.places = places;
         this.pool = pool;
     }
@@ -68,7 +68,7 @@ final class CopyFiles {
     }
 
     /** The folders of all copies, except those that are sent. */
-    List<Path> all() throws IOException {
+    public List<Path> all() throws IOException {
         List<Path> all = new ArrayList<>(LocalVolumeFiles.entries(places.arrivals()));
         for (Path parent : inPool("copies").toList()) {
             all.addAll(LocalVolumeFiles.entries(parent));

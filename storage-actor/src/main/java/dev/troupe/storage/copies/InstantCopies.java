@@ -72,8 +72,15 @@ record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands
             try (CopyPrograms.Hold _ = inUse == null ? () -> {} : CopyPrograms.freeze(inUse)) {
                 Blocks.align(content, draft, pool);
             }
-        } else if (!Blocks.align(content, draft, pool) && !Blocks.align(content, draft, pool)) {
-            // A device cannot be frozen. Only a pass that finds no difference shows one instant.
+        } else {
+            alignDevice(content, draft);
+        }
+    }
+
+    /** A device cannot be frozen. Only a pass that finds no difference shows one instant. */
+    private void alignDevice(Path content, Path draft) throws IOException {
+        Blocks.align(content, draft, pool);
+        if (!Blocks.align(content, draft, pool)) {
             throw new IOException("a block volume outside the pool can be copied only while nothing writes to it."
                     + " Annotate its claim with " + VolumeHome.POOL + "=true, and restart its pods");
         }

@@ -170,10 +170,14 @@ public final class NodeCopies {
     private void failed(String name, @Nullable VolumeCopy copy, Exception failure) {
         String text = Failures.text(failure);
         String message = text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
+        if (copy != null && !isCurrent(copy)) {
+            LOG.debug("an attempt for the copy {} has ended with its order: {}", name, message);
+            return;
+        }
         if (copy == null || !copy.message().equals(message)) {
             LOG.warn("cannot make the copy {} of a volume yet: {}", name, message);
         }
-        if (copy != null && isCurrent(copy)) {
+        if (copy != null) {
             reportIfPossible(copy, Json.object().put("message", message));
         }
     }

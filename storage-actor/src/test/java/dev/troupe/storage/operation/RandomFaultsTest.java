@@ -10,6 +10,7 @@ import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,11 +77,8 @@ class RandomFaultsTest {
                 any(
                         VOLUMES,
                         volume -> cluster.nodes.writers(volume).forEach(pod -> {
-                            cluster.nodes
-                                    .files
-                                    .get(pod.header().nodeName() + "/" + volume)
-                                    .add("w" + step);
-                            written.get(volume).add("w" + step);
+                            Objects.requireNonNull(cluster.nodes.files.get(pod.header().nodeName() + "/" + volume)).add("w" + step);
+                            Objects.requireNonNull(written.get(volume)).add("w" + step);
                         }));
             }
             default -> any(cluster.queue, cluster::reconcile);
