@@ -28,6 +28,7 @@ import picocli.CommandLine.Command;
             PlanBenchmark.class,
             CustomResourcesBenchmark.class,
             VolumesBenchmark.class,
+            VolumePoolBenchmark.class,
             ServicesBenchmark.class,
             DnsBenchmark.class,
             PastBenchmark.class,
