@@ -32,7 +32,12 @@ final class ImageFiles {
     /** The volume's file, which may be missing. A plain file counts even if the pool has one too. */
     Path find(String name) throws IOException {
         Path plain = images.resolve(name);
-        return !Files.isRegularFile(plain) && pool.hasFile() && Files.exists(pooled(name)) ? pooled(name) : plain;
+        return !Files.isRegularFile(plain) && mayBePooled(name) && Files.exists(pooled(name)) ? pooled(name) : plain;
+    }
+
+    /** A crash can leave a volume in the pool without its folder. But a broken pool must not stop other volumes. */
+    private boolean mayBePooled(String name) {
+        return pool.hasFile() && (Files.isDirectory(images.resolve(name)) || hasPool(name));
     }
 
     boolean isPooled(String name) throws IOException {
@@ -61,7 +66,7 @@ final class ImageFiles {
             pool.open();
             return pool.hasFile();
         } catch (IOException e) {
-            LOG.warn("volume {} stays outside the pool: {}", name, Failures.text(e));
+            LOG.warn("cannot use the pool for volume {}: {}", name, Failures.text(e));
             return false;
         }
     }
@@ -110,7 +115,7 @@ final class ImageFiles {
         if (!target.equals(plain)) {
             Files.deleteIfExists(plain);
             DurableFiles.createDirectories(plain);
-        } else if (pool.hasFile()) {
+        } else if (mayBePooled(name)) {
             Files.deleteIfExists(pooled(name));
         }
     }
@@ -125,8 +130,9 @@ final class ImageFiles {
     }
 
     void delete(String name) throws IOException {
+        boolean mayBePooled = mayBePooled(name);
         for (String ending : ENDINGS) {
-            if (pool.hasFile()) {
+            if (mayBePooled) {
                 Files.deleteIfExists(pooled(name + ending));
             }
             Files.deleteIfExists(images.resolve(name + ending));

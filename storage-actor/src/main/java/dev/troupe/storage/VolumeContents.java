@@ -124,15 +124,19 @@ public final class VolumeContents {
                     ? unpack(file, volume)
                     : store.images().stage(file, volume, copy.isPooled() || isPooled(volume));
             Path old = find(volume, copy.form()).orElse(null);
-            if (old != null && copy.purpose() != VolumeCopy.Purpose.REVERT && !Files.isSameFile(old, draft)) {
-                setAside(old, volume);
-            } else if (old != null && isDirectory) {
-                FileTrees.delete(old);
+            boolean replaces = copy.purpose() == VolumeCopy.Purpose.REVERT;
+            String aside = volume + "-" + TIME.format(objects.clock().instant());
+            // Only a file can be replaced at one instant.
+            if (old != null && (isDirectory || !(replaces || Files.isSameFile(old, draft)))) {
+                setAside(old, aside);
             }
             if (isDirectory) {
                 DurableFiles.move(draft, folders.resolve(volume));
             } else {
                 store.images().rename(draft, volume);
+            }
+            if (replaces && isDirectory) {
+                FileTrees.delete(folders.resolve(aside));
             }
         }
     }
@@ -147,25 +151,26 @@ public final class VolumeContents {
     }
 
     /** No PersistentVolume has the new name, so the node lists the content as an orphan. */
-    private void setAside(Path content, String volume) throws IOException {
-        String name = volume + "-" + TIME.format(objects.clock().instant());
+    private void setAside(Path content, String name) throws IOException {
         if (Files.isDirectory(content)) {
             DurableFiles.move(content, folders.resolve(name));
         } else {
             store.images().rename(content, name);
         }
-        LOG.warn("the earlier content of volume {} stays as {}. See troupe volume --help", volume, name);
+        LOG.info("renamed {} to {}", content, name);
+    }
+
+    /** Whether the volume's PersistentVolume names another node than that of the copy. */
+    public boolean isElsewhere(VolumeCopy copy) {
+        JsonNode volume = objects.volume(copy.volume());
+        JsonNode node = objects.node(copy.node());
+        return volume != null && node != null && !VolumeHome.isOn(volume, node);
     }
 
     /** Deletes the content unless the volume's PersistentVolume names this node. */
     public void deleteIfElsewhere(VolumeCopy copy) throws IOException {
         try (CopyPrograms.Hold _ = hold(copy.volume())) {
-            JsonNode volume = objects.volume(copy.volume());
-            JsonNode node = objects.node(copy.node());
-            boolean isDue = copy.purpose() == VolumeCopy.Purpose.NEW
-                    ? volume == null
-                    : volume != null && node != null && !VolumeHome.isOn(volume, node);
-            if (isDue) {
+            if (copy.purpose() == VolumeCopy.Purpose.NEW ? objects.volume(copy.volume()) == null : isElsewhere(copy)) {
                 requireUnused(copy.volume(), copy.form());
                 store.delete(copy.volume());
                 LOG.info("deleted the content of volume {}, as {} asks", copy.volume(), copy.name());

@@ -194,6 +194,31 @@ class ITVolumeCopies {
     }
 
     @Test
+    void aMoveThatWasCancelledDoesNotPassForCompleteAfterARestoration() throws IOException {
+        nodes = new CopyingNodes(folder, VolumeForm.DIRECTORY, false);
+        write(nodes.mount("n1", "a"), 100);
+        nodes.unmount("n1", "a");
+        nodes.closeVolume();
+        assertThat(nodes.order("move", Purpose.MOVE, "n2", "{'install': 'Latest', " + OF_VOLUME + "}").phase()).isEqualTo(Phase.INSTALLED);
+        nodes.change("move", "{'discard': true}");
+
+        assertThat(nodes.change("move", "{'discard': false}").phase()).isEqualTo(Phase.LOST);
+    }
+
+    @Test
+    void aBrokenPoolDoesNotStopOtherVolumes() throws IOException {
+        nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
+        Files.writeString(Files.createDirectories(folder.resolve("n1/volume-copies")).resolve("pool.img"), "damaged");
+        write(nodes.mount("n1", "a"), 100);
+        nodes.unmount("n1", "a");
+
+        nodes.cluster.erase(CopyingNodes.VOLUME);
+        Volumes.notify(nodes.cluster, "pv", VolumeDeletion.RECLAIMED);
+        assertThat(nodes.orphans("n1")).isEmpty();
+        assertThat(folder.resolve("n1/volume-images")).isEmptyDirectory();
+    }
+
+    @Test
     void aVolumeEntersThePoolAtItsNextMountAndAnOlderReleaseCannotTakeItForNew() throws IOException {
         nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
         byte[] content = write(nodes.mount("n1", "a"), MEBIBYTE);

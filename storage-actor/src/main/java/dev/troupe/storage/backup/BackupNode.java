@@ -36,7 +36,7 @@ record BackupNode(
                 object.key().name(),
                 VolumeHome.hostname(object.view()),
                 canCopy,
-                canCopy && node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"),
+                canCopy && VolumeArchive.isOn(object.view()),
                 !isReady
                         && node.spec().taints().stream()
                                 .anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE)),

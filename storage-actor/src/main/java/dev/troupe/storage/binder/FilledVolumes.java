@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.ReconcileResult;
+import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeContent;
@@ -26,8 +27,6 @@ import java.util.concurrent.CompletionStage;
  * the copy, so no pod can see it empty. {@link CopySteps} removes the VolumeCopy afterwards.
  */
 final class FilledVolumes {
-    private static final String CONTROL_NODE = "node-role.kubernetes.io/control-plane";
-
     private final BindingWriter writer;
     private final StorageObjects objects;
 
@@ -92,7 +91,7 @@ final class FilledVolumes {
         }
         return objects.list(Resources.NODES, "").stream()
                 .filter(node -> !StorageObjects.makesCopies(node))
-                .filter(node -> node.header().labels().containsKey(CONTROL_NODE)
+                .filter(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)
                         || List.of(name, source.node()).contains(node.key().name()))
                 .findFirst()
                 .map(node -> "the node " + node.key().name() + " needs an upgrade before volumes can be copied")

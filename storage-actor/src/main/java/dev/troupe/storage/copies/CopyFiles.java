@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 /** Where this node has its copies. */
 public final class CopyFiles {
+    private static final String ABANDONED = "abandoned\n";
+
     private final LocalVolumeFiles places;
     private final CopyPool pool;
 
@@ -84,6 +86,15 @@ public final class CopyFiles {
     void markExecuted(VolumeCopy copy) throws IOException {
         DurableFiles.createDirectories(executed());
         DurableFiles.write(executed().resolve(copy.name()), DurableFiles.Access.PRIVATE, copy.volume());
+    }
+
+    /** The volume has stayed on its old node, so what this order has installed here gets stale. */
+    void markAbandoned(VolumeCopy copy) throws IOException {
+        DurableFiles.write(executed().resolve(copy.name()), DurableFiles.Access.PRIVATE, ABANDONED);
+    }
+
+    boolean isAbandoned(VolumeCopy copy) throws IOException {
+        return isExecuted(copy) && Files.readString(executed().resolve(copy.name())).equals(ABANDONED);
     }
 
     private Path executed() {

@@ -2,6 +2,7 @@ package dev.troupe.storage.copies;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.plan.ImageSize;
@@ -26,6 +27,9 @@ public final class CopyPool {
     private final Mounts mounts;
     private final int minFreePercent;
 
+    /** Each process tries once to replace a plain folder without copies, because xfsprogs may be installed by now. */
+    private boolean isDecided;
+
     /** @param minFreePercent what copies must leave of the disk */
     public CopyPool(LocalVolumeFiles places, Mounts mounts, int minFreePercent) {
         this.root = places.copies();
@@ -47,22 +51,30 @@ public final class CopyPool {
     /** Creates or mounts the pool if necessary. */
     public synchronized Path open() throws IOException {
         // A file system that has stopped after an error of the disk shows nothing any more.
-        if (Files.isDirectory(folder.resolve("copies"))) {
+        if (Files.isDirectory(folder.resolve("copies")) && (hasFile() || isDecided || hasCopies())) {
             return folder;
         }
         DurableFiles.createDirectories(folder);
         if (mounts.below(folder).contains(folder) && hasFile()) {
             mounts.unmount(folder);
         }
-        if (!hasFile() && !hasReflinks()) {
+        if (!hasFile() && !hasCopies() && !hasReflinks()) {
+            FileTrees.delete(folder);
+            DurableFiles.createDirectories(folder);
             create();
         }
+        isDecided = true;
         if (hasFile()) {
             CopyPrograms.mountPool(file, folder);
         }
         DurableFiles.createDirectories(folder.resolve("volumes"));
         DurableFiles.createDirectories(folder.resolve("copies"));
         return folder;
+    }
+
+    private boolean hasCopies() throws IOException {
+        return !LocalVolumeFiles.entries(folder.resolve("copies")).isEmpty()
+                || !LocalVolumeFiles.entries(folder.resolve("volumes")).isEmpty();
     }
 
     private boolean hasReflinks() throws IOException {
@@ -80,17 +92,18 @@ public final class CopyPool {
     private void create() throws IOException {
         requireRoom(0);
         Path draft = root.resolve("pool.new");
+        Path trial = Files.createDirectories(root.resolve("trial"));
         try {
             Files.deleteIfExists(draft);
             CopyPrograms.formatPool(
                     draft, ImageSize.ofNew(Files.getFileStore(root).getTotalSpace(), 1L << 43));
-            CopyPrograms.mountPool(draft, folder);
+            CopyPrograms.mountPool(draft, trial);
         } catch (IOException e) {
             LOG.warn("snapshots of volumes will be full copies, because there is no pool: {}", Failures.text(e));
             Files.deleteIfExists(draft);
             return;
         }
-        mounts.unmount(folder);
+        mounts.unmount(trial);
         DurableFiles.rename(draft, file);
     }
 

@@ -39,7 +39,7 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
                 copy.sourceNode().isEmpty() && copy.sourceBackup().isEmpty();
         if (files.isExecuted(copy) || (isSourceless && copy.purpose() == Purpose.MOVE)) {
             deleteFiles(copy);
-            return hasVolume ? end(status, Phase.INSTALLED, "") : lost(copy, status);
+            return hasVolume && !files.isAbandoned(copy) ? end(status, Phase.INSTALLED, "") : lost(copy, status);
         }
         if (copy.purpose() == Purpose.BACKUP) {
             return backUp(copy, status, progress);
@@ -160,6 +160,8 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
             files.markExecuted(copy);
         } else if (copy.purpose() == Purpose.NEW && files.isExecuted(copy)) {
             node.volumes().deleteIfElsewhere(copy);
+        } else if (copy.purpose() == Purpose.MOVE && files.isExecuted(copy) && node.volumes().isElsewhere(copy)) {
+            files.markAbandoned(copy);
         }
         deleteFiles(copy);
     }

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +42,6 @@ import org.slf4j.LoggerFactory;
 public final class NodeCopies {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCopies.class);
 
-    /** Copies that pods wait for do not count. */
     private static final int MAX_RUNNING = 8;
 
     private static final Duration PROGRESS = Duration.ofSeconds(2);
@@ -81,7 +81,10 @@ public final class NodeCopies {
     private final CopySender sender;
     private final CopyStep step;
     private final Map<String, Known> known = new HashMap<>();
-    private final Set<String> running = new HashSet<>();
+
+    /** Whether each attempt is a long transfer. */
+    private final Map<String, Boolean> running = new HashMap<>();
+
     private final ReentrantLock tidying = new ReentrantLock();
 
     public NodeCopies(Parts node) {
@@ -112,14 +115,27 @@ public final class NodeCopies {
                         : new Known(order.revision(), spec, now, 0);
                 known.put(name, last);
             }
-            if (!last.due().isAfter(now)
-                    && (running.size() < MAX_RUNNING || last.spec().has("install"))
-                    && running.add(name)) {
+            if (!last.due().isAfter(now) && !running.containsKey(name) && begin(new VolumeCopy(order.view()))) {
                 int failures = last.failures();
                 node.threads().execute(() -> attempt(name, failures));
             }
         }
         known.keySet().retainAll(names);
+    }
+
+    /** Snapshots and deletions do not wait behind long transfers, and an installation waits for nothing. */
+    private boolean begin(VolumeCopy copy) {
+        boolean isLong = !copy.isToBeDiscarded()
+                && switch (copy.purpose()) {
+                    case SNAPSHOT, FORMER -> !copy.sourceBackup().isEmpty();
+                    case STANDBY, BACKUP, MOVE, NEW, REVERT -> true;
+                };
+        boolean hasTurn = Collections.frequency(running.values(), isLong) < MAX_RUNNING
+                || (copy.install() != VolumeCopy.Install.NOT_YET && copy.purpose() != VolumeCopy.Purpose.NEW);
+        if (hasTurn) {
+            running.put(copy.name(), isLong);
+        }
+        return hasTurn;
     }
 
     /** The view may lack this node's own last report, so the order is read from the API. */

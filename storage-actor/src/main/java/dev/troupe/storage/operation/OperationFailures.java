@@ -84,6 +84,10 @@ final class OperationFailures {
                 && (copies.usesStandby() || (operation.phase() != Phase.COPYING && operation.type() != Type.PROMOTE))) {
             return Optional.of("its VolumeCopy was deleted");
         }
+        if (operation.phase() == Phase.COPYING
+                && incoming.stream().anyMatch(copy -> copy.phase() == VolumeCopy.Phase.INSTALLED)) {
+            return Optional.of("the node " + target + " has completed this before the cluster was restored");
+        }
         return Stream.concat(incoming.stream(), copies.fetched().map(OperationCopies::view).stream())
                 .filter(copy -> copy.phase() == VolumeCopy.Phase.LOST || copy.isToBeDiscarded())
                 .findFirst()

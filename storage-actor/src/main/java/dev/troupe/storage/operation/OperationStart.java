@@ -189,7 +189,7 @@ final class OperationStart {
     private NextStep restore() {
         Optional<String> archive = facts.nodes().stream()
                 .filter(node ->
-                        node.metadata().annotation(VolumeArchive.ANNOTATION).equals("true"))
+                        VolumeArchive.isOn(node.view()))
                 .map(node -> node.key().name())
                 .filter(facts::isReady)
                 .min(Comparator.comparing(node -> !node.equals(home)));

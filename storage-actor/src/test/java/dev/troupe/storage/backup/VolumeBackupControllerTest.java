@@ -75,7 +75,8 @@ class VolumeBackupControllerTest {
 
     private void node(String name, boolean hasArchive, boolean isReady) {
         put("""
-            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s", "annotations": {"local.troupe.dev/archive": "%s"}},
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s",
+             "labels": {"node-role.kubernetes.io/control-plane": ""}, "annotations": {"local.troupe.dev/archive": "%s"}},
              "status": {"declaredFeatures": ["%s"], "conditions": [{"type": "Ready", "status": "%s"}]}}""".formatted(
                 name, hasArchive, String.join("\",\"", ClusterVersion.NODE_FEATURES), isReady ? "True" : "Unknown"));
     }

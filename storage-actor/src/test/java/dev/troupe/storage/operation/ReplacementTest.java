@@ -3,6 +3,7 @@ package dev.troupe.storage.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
@@ -127,10 +128,18 @@ class ReplacementTest {
         assertThat(cluster.copies().getFirst().isToBeDiscarded()).isTrue();
     }
 
+    private void giveArchive() {
+        cluster.annotate(OperatedCluster.node("n3"), VolumeArchive.ANNOTATION, "true");
+        cluster.objects.edit(OperatedCluster.node("n3"), node -> node.withObject("/metadata/labels").put(NodeKeys.CONTROL_LABEL, ""));
+    }
+
     @Test
     void aRestorationSavesWhatItReplaces() {
         assertThat(cluster.run(Type.RESTORE).message()).contains("has a backup target");
         cluster.annotate(OperatedCluster.node("n3"), VolumeArchive.ANNOTATION, "true");
+        cluster.settle();
+        assertThat(cluster.copies()).as("a worker can write that annotation").isEmpty();
+        giveArchive();
         cluster.settle();
         cluster.assertRunsOn("n1", "backup");
         assertThat(cluster.nodes.files.values()).containsExactlyInAnyOrder(List.of("backup"), List.of("first"));
@@ -139,7 +148,7 @@ class ReplacementTest {
 
     @Test
     void aRestorationFillsAnEmptyDiskOrAnotherNode() {
-        cluster.annotate(OperatedCluster.node("n3"), VolumeArchive.ANNOTATION, "true");
+        giveArchive();
         cluster.nodes.files.clear();
         assertThat(cluster.run(Type.RESTORE).status("undoSnapshotName")).isEmpty();
         cluster.assertRunsOn("n1", "backup");

@@ -1,5 +1,8 @@
 package dev.troupe.protocol.volume.copy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -8,6 +11,12 @@ import java.time.Instant;
 public interface VolumeArchive {
     /** With the value {@code true}, this annotation of a Node says that it has an archive. */
     String ANNOTATION = "local.troupe.dev/archive";
+
+    /** A worker can write that annotation too, but not the label of control nodes. */
+    static boolean isOn(JsonNode node) {
+        ObjectMetaView metadata = ObjectMetaView.of(node);
+        return metadata.annotation(ANNOTATION).equals("true") && metadata.labels().containsKey(NodeKeys.CONTROL_LABEL);
+    }
 
     /**
      * Adds a backup of the copy's volume, and deletes its expired ones.
