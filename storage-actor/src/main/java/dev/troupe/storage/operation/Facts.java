@@ -109,6 +109,10 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
 
     /** The pods that use or want one of these claims, which are of one namespace. */
     List<StoredObject> pods(List<LocalClaim> claims) {
+        return allPods(claims).stream().filter(pod -> !hasEnded(pod)).toList();
+    }
+
+    private List<StoredObject> allPods(List<LocalClaim> claims) {
         if (claims.isEmpty()) {
             return List.of();
         }
@@ -118,7 +122,7 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
                 .list(FeedFilter.of(Resources.PODS).inNamespace(keys.getFirst().namespace()))
                 .objects()
                 .stream()
-                .filter(pod -> PodClaims.mayExist(pod) && !hasEnded(pod))
+                .filter(PodClaims::mayExist)
                 .filter(pod -> LocalClaim.claimsOf(pod).stream().anyMatch(keys::contains))
                 .toList();
     }
@@ -128,14 +132,16 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
                 || (pod.header().terminating() && pod.metadata().deletionGracePeriodSeconds() == 0);
     }
 
-    /** The claim, and then all that pods tie to the same node. */
+    /** The claim, and then all that pods tie to the same node. A pod that is being deleted stands for its successor. */
     List<LocalClaim> group(LocalClaim first) {
         Map<String, LocalClaim> group = new LinkedHashMap<>(Map.of(first.volumeName(), first));
         int known = 0;
         while (known < group.size()) {
             known = group.size();
-            for (StoredObject pod : pods(List.copyOf(group.values()))) {
-                LocalClaim.ofPod(feed, pod).forEach(claim -> group.putIfAbsent(claim.volumeName(), claim));
+            for (StoredObject pod : allPods(List.copyOf(group.values()))) {
+                if (!hasEnded(pod) || pod.header().terminating()) {
+                    LocalClaim.ofPod(feed, pod).forEach(claim -> group.putIfAbsent(claim.volumeName(), claim));
+                }
             }
         }
         return List.copyOf(group.values());

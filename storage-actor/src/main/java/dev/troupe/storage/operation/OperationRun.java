@@ -236,6 +236,14 @@ final class OperationRun {
                 || claims.size() < operation.volumes().size()) {
             return enter(Phase.SUCCEEDED, "the volume has moved to " + target + kept);
         }
+        // No pod can start, and the move that would mend that waits for this one.
+        for (LocalClaim other : facts.group(first())) {
+            String home = facts.home(other.volume());
+            if (!home.equals(target)) {
+                return fail("the volume has moved to " + target + ", but its pods also need the claim "
+                        + other.claim().key().name() + " on " + home + ". Move that one too" + kept);
+            }
+        }
         boolean hadPods = operation.object().view().at("/status/hadPods").asBoolean();
         boolean isProven = pods.all().isEmpty()
                 ? !hadPods || hasLasted(OperationPods.SETTLING)

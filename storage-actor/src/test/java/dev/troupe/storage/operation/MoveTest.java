@@ -54,6 +54,30 @@ class MoveTest {
     }
 
     @Test
+    void aPodThatHasJustStoppedStillTiesItsVolumes() {
+        cluster.addVolume("log");
+        cluster.wanted.add("log");
+        cluster.objects.delete(cluster.pod().key());
+        cluster.settle();
+        cluster.objects.delete(cluster.pod().key());
+        cluster.objects.edit(
+                cluster.pod().key(), pod -> pod.withObject("/status").put("phase", "Succeeded"));
+        assertThat(cluster.run(Type.MOVE, "nodeName", "n2").volumes()).containsExactly("data", "log");
+    }
+
+    @Test
+    void aMoveThatSeparatesTheVolumesOfAPodLetsTheOtherOneFollow() {
+        cluster.addVolume("log");
+        ResourceKey first = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.decide();
+        cluster.wanted.add("log");
+        cluster.settle();
+        assertThat(cluster.operation(first).message()).contains("also need the claim log on n1");
+        assertThat(cluster.run(Type.MOVE, "claimName", "log").phase()).isEqualTo(Phase.SUCCEEDED);
+        cluster.assertRunsOn("n2", "first");
+    }
+
+    @Test
     void saysWhyNoNodeIsSuitable() {
         cluster.cordon("n2", true);
         cluster.unfit.put("n3", "is full");
