@@ -188,3 +188,31 @@
   right: "Math.max(deserved, stretch.factor())"
   wrong: "1.0"
   breaks: "overload restarts no member"
+
+- name: a move installs its first pass
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/OperationRun.java
+  right: "isMove ? Install.LATEST : Install.AS_IT_IS"
+  wrong: "Install.AS_IT_IS"
+  breaks: "a move loses no write"
+
+- name: a revert does not save the present content
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/OperationRun.java
+  right: "? save(switching)"
+  wrong: "? switching"
+  breaks: "the last copy of a write stays"
+
+- name: a standby copy goes before its successor is complete
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/Standby.java
+  right: "best.phase() == VolumeCopy.Phase.READY && "
+  wrong: ""
+  breaks: "the last standby copy stays"
+
+- name: a silent node is taken to be off
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/Facts.java
+  right: "taint.key().equals(OUT_OF_SERVICE)"
+  wrong: "taint.key().startsWith(\"node.kubernetes.io/\")"
+  breaks: "a volume has one writer"

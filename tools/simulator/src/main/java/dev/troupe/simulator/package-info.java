@@ -1,4 +1,4 @@
-/** What both simulators share: a run with its seed, faults and trace, and the search through many seeds. */
+/** What all simulators share: a run with its seed, faults and trace, and the search through many seeds. */
 @NullMarked
 package dev.troupe.simulator;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("background")
 class TraceTest {
     @ParameterizedTest
-    @ValueSource(strings = {"cluster", "members"})
+    @ValueSource(strings = {"cluster", "members", "volumes"})
     void oneSeedGivesOneTraceInTwoJvms(String simulator, @TempDir Path folder) throws Exception {
         List<String> first = trace(simulator, folder);
 

@@ -11,10 +11,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/** The volumes of a machine's pods, which are only noted. */
+/** The volumes of a machine's pods, which are only noted unless it has a disk. */
 final class AgentVolumes implements VolumeManager {
     private final Set<String> pods = new TreeSet<>();
+    private @Nullable VolumeMachine machine;
+
+    void keepOn(VolumeMachine owner) {
+        machine = owner;
+    }
 
     @Override
     public CompletionStage<Map<String, Path>> mount(Pod pod) {
@@ -23,7 +29,9 @@ final class AgentVolumes implements VolumeManager {
         pod.getSpec()
                 .getVolumes()
                 .forEach(volume -> paths.put(volume.getName(), Path.of("/volumes", volume.getName())));
-        return CompletableFuture.completedFuture(paths);
+        return machine == null
+                ? CompletableFuture.completedFuture(paths)
+                : machine.process().mount(pod).thenApply(_ -> paths);
     }
 
     @Override
@@ -35,6 +43,9 @@ final class AgentVolumes implements VolumeManager {
     @Override
     public CompletionStage<Void> unmount(String podUid) {
         pods.remove(podUid);
+        if (machine != null) {
+            machine.disk().users().remove(podUid);
+        }
         return CompletableFuture.completedFuture(null);
     }
 

@@ -1,11 +1,8 @@
 package dev.troupe.simulator.cluster;
 
-import dev.troupe.host.file.FileTrees;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -34,17 +31,7 @@ public final class ClusterSimulator implements Simulator {
 
     @Override
     public void simulate(Run run) {
-        try {
-            Path folder = Run.newFolder();
-            try (World world = new World(run);
-                    LoggedErrors _ = new LoggedErrors(world)) {
-                simulate(run, world, folder);
-            } finally {
-                FileTrees.delete(folder);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        World.run(run, (world, folder) -> simulate(run, world, folder));
     }
 
     private static void simulate(Run run, World world, Path folder) {

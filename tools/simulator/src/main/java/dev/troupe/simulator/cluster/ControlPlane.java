@@ -76,6 +76,11 @@ final class ControlPlane {
                         journal.feed().follow(FeedFilter.of(resource), change -> changed(change, controller)));
     }
 
+    /** Adds a controller that copies of a cluster do not run. Call it before the start. */
+    void runAlso(String name, Function<Controller.Context, Behavior<?>> behavior) {
+        add(name, behavior);
+    }
+
     private Place add(String name, Function<Controller.Context, Behavior<?>> behavior) {
         return places.computeIfAbsent(name, _ -> new Place(name, behavior));
     }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
-import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
@@ -23,6 +22,7 @@ import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.rbac.DefaultRoles;
 import dev.troupe.rbac.RbacIndex;
+import dev.troupe.resource.custom.CustomKinds;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.simulation.copy.CopyParts;
 import java.io.IOException;
@@ -62,7 +62,7 @@ final class Journal {
         components.rolesExist();
         Authorizer authorizer = new Authorizer(Set.of(UserInfo.MASTERS), feed, roles);
         StopAfter stopAfter = SchedulerSettings.from(config).stopAfter();
-        this.parts = CopyParts.of(config, feed, Kinds.builtIn(), authorizer, stopAfter, world);
+        this.parts = CopyParts.of(config, feed, CustomKinds.with(feed), authorizer, stopAfter, world);
         this.allocator = new Link(world, "allocator", this);
         Controller.Context allocating = new Controller.Context(allocator, view("allocator"), EventRecorder.NONE, world)
                 .drawingFrom(world.random("allocator"));

@@ -22,7 +22,11 @@ record SimulatedCluster(
     private static final int WORKERS = 3;
 
     static SimulatedCluster of(World world, Path folder) {
-        Journal journal = new Journal(world, CONFIG);
+        return of(world, folder, ConfigFactory.empty());
+    }
+
+    static SimulatedCluster of(World world, Path folder, Config settings) {
+        Journal journal = new Journal(world, settings.withFallback(CONFIG));
         Invariants invariants = new Invariants(world, journal);
         Leases leases = new Leases(world, journal);
         ControlPlane control = new ControlPlane(world, journal, leases, invariants);

@@ -3,7 +3,6 @@ package dev.troupe.simulator.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.codec.ManifestDocument;
@@ -57,7 +56,7 @@ final class Users {
                 .toList();
     }
 
-    private static List<ObjectNode> read(String file) {
+    static List<ObjectNode> read(String file) {
         try (InputStream in = Objects.requireNonNull(Users.class.getResourceAsStream(file))) {
             return ManifestDocument.parse(file, in.readAllBytes()).stream()
                     .map(ManifestDocument::object)
@@ -67,11 +66,14 @@ final class Users {
         }
     }
 
-    /** Creates one object after the other. */
     void setUp() {
+        setUp(Stream.concat(CLUSTER.stream(), chosen.stream()).toList());
+    }
+
+    /** Creates one object after the other. */
+    void setUp(List<ObjectNode> objects) {
         CompletionStage<?> last = CompletableFuture.completedFuture(null);
-        for (ObjectNode object :
-                Stream.concat(CLUSTER.stream(), chosen.stream()).toList()) {
+        for (ObjectNode object : objects) {
             last = last.thenCompose(_ -> world.after(Duration.ofMillis(100))).thenRun(() -> create(object));
         }
     }
@@ -169,7 +171,7 @@ final class Users {
                 .filter(pod -> !pod.key().namespace().equals(Invariants.CALM));
     }
 
-    private void deleteAPod() {
+    void deleteAPod() {
         List<StoredObject> pods =
                 pods().filter(pod -> !pod.key().name().startsWith("guarded")).toList();
         if (!pods.isEmpty()) {
@@ -177,7 +179,7 @@ final class Users {
         }
     }
 
-    private void drain(String node) {
+    void drain(String node) {
         patch(ResourceKey.clusterScoped(Resources.NODES, node), "{\"spec\":{\"unschedulable\":true}}");
         pods().filter(pod -> pod.header().nodeName().equals(node)).forEach(pod -> {
             ObjectNode eviction = Json.object().put("apiVersion", "policy/v1").put("kind", "Eviction");
@@ -202,7 +204,7 @@ final class Users {
                 key, "", WriteRequest.PatchType.MERGE, json.getBytes(StandardCharsets.UTF_8), options()));
     }
 
-    private void delete(ResourceKey key, String propagation) {
+    void delete(ResourceKey key, String propagation) {
         send(new WriteRequest.Delete(key, null, propagation, null, null, options()));
     }
 
@@ -231,8 +233,8 @@ final class Users {
         return object.at("/metadata/name").asText();
     }
 
-    private static ResourceKey key(ObjectNode object) {
-        return Kinds.builtIn().all().stream()
+    private ResourceKey key(ObjectNode object) {
+        return journal.parts().kinds().all().stream()
                 .filter(kind -> kind.kind().equals(Json.text(object, "kind")))
                 .findFirst()
                 .orElseThrow()

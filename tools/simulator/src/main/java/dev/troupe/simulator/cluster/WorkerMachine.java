@@ -49,6 +49,7 @@ final class WorkerMachine implements Behaviour {
     private Duration slowestStep = USUAL_STEP;
     private boolean connected = true;
     private boolean troubled;
+    private boolean off;
 
     WorkerMachine(int number, Path folder, World world, Journal journal, Leases leases, Invariants invariants) {
         String name = "node-" + number;
@@ -127,7 +128,7 @@ final class WorkerMachine implements Behaviour {
     }
 
     void startAgent() {
-        if (agent.hasEnded()) {
+        if (agent.hasEnded() && !off) {
             agent = new Agent(world, this, invariants);
         }
     }
@@ -136,6 +137,28 @@ final class WorkerMachine implements Behaviour {
         endAgent();
         running().forEach(container -> runtime.exit(container.id(), UNKNOWN));
         sandboxes().forEach(sandbox -> runtime.crashSandbox(sandbox.id()));
+    }
+
+    /** While it is off, the end of another fault does not start it. */
+    void switchOff(boolean isOff) {
+        off = isOff;
+        if (isOff) {
+            cutPower();
+        } else {
+            startAgent();
+        }
+    }
+
+    boolean isOff() {
+        return off;
+    }
+
+    boolean isConnected() {
+        return connected;
+    }
+
+    Agent agent() {
+        return agent;
     }
 
     Duration lastRenewal() {

@@ -1,13 +1,18 @@
 package dev.troupe.simulator.cluster;
 
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.simulation.SimulatedClock;
 import dev.troupe.simulation.copy.SimulatedActors;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -37,6 +42,21 @@ final class World implements SimulatedClock, AutoCloseable {
 
     World(Run run) {
         this.run = run;
+    }
+
+    /** Runs a scenario in a new world, with a folder for the files of its machines. */
+    static void run(Run run, BiConsumer<World, Path> scenario) {
+        try {
+            Path folder = Run.newFolder();
+            try (World world = new World(run);
+                    LoggedErrors _ = new LoggedErrors(world)) {
+                scenario.accept(world, folder);
+            } finally {
+                FileTrees.delete(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -101,6 +121,10 @@ final class World implements SimulatedClock, AutoCloseable {
     }
 
     void reached(RarePath path) {
+        run.reached(path.text());
+    }
+
+    void reached(VolumePath path) {
         run.reached(path.text());
     }
 

@@ -14,14 +14,29 @@ import org.junit.jupiter.api.Test;
 class ClusterSimulatorTest {
     private static final int SEEDS = 60;
 
+    private final List<String> reports = new ArrayList<>();
+
     @Test
     void fixedSeedsKeepAllInvariantsAndReachEachRarePath() {
-        List<String> reports = new ArrayList<>();
         Search search = new Search(new ClusterSimulator(), reports::add);
 
         LongStream.rangeClosed(1, SEEDS).forEach(search::run);
         LongStream.of(1798633821318L, 1798633821383L, 1798633821600L).forEach(search::run); // restorations revive pods
 
+        assertPassed(search);
+    }
+
+    /** It shares the JVM of the other test, whose warming up costs more than these seeds. Seed 14 has separated a pod's volumes. */
+    @Test
+    void soDoThoseOfVolumes() {
+        Search search = new Search(new VolumeSimulator(), reports::add);
+
+        LongStream.of(7, 14, 22).forEach(search::run);
+
+        assertPassed(search);
+    }
+
+    private void assertPassed(Search search) {
         assertThat(reports).isEmpty();
         assertThat(search.reached())
                 .allSatisfy((path, seeds) -> assertThat(seeds).as(path).isPositive());

@@ -1,0 +1,72 @@
+package dev.troupe.simulator.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a machine keeps of local volumes through crashes.
+ *
+ * @param copies the complete ones, by the names of their VolumeCopies
+ * @param executed the orders that have replaced or deleted a volume
+ * @param abandoned the executed moves whose volume has stayed on its old node
+ * @param users the volumes that pods have mounted, by the uids of the pods
+ */
+record Disk(
+        Map<String, Content> volumes,
+        Map<String, Version> copies,
+        List<Content> setAside,
+        Set<String> executed,
+        Set<String> abandoned,
+        Map<String, Set<String>> users) {
+    Disk() {
+        this(new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+    }
+
+    /** A volume after a write, which nothing else equals. */
+    static final class Content {
+        private final @Nullable Content before;
+        private final int writes;
+
+        /** @param before null for a new volume */
+        Content(@Nullable Content before) {
+            this.before = before;
+            this.writes = before == null ? 0 : before.writes + 1;
+        }
+
+        /** Whether it has all writes of the other. */
+        boolean includes(Content other) {
+            Content earlier = this;
+            while (earlier != null && earlier.writes > other.writes) {
+                earlier = earlier.before;
+            }
+            return other.equals(earlier);
+        }
+
+        @Override
+        public String toString() {
+            return writes + " writes";
+        }
+    }
+
+    /** @param millis the moment that it shows */
+    record Version(Content content, long millis) {
+        /** The time of a copy that was read while pods could write. */
+        static final long INCONSISTENT = 0;
+    }
+
+    boolean isUsed(String volume) {
+        return users.values().stream().anyMatch(used -> used.contains(volume));
+    }
+
+    boolean has(Content content) {
+        return Stream.of(volumes.values().stream(), copies.values().stream().map(Version::content), setAside.stream())
+                .flatMap(files -> files)
+                .anyMatch(file -> file.includes(content));
+    }
+}

@@ -1,0 +1,233 @@
+package dev.troupe.simulator.cluster;
+
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import dev.troupe.simulator.cluster.Disk.Content;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Knows what each volume should contain, and checks each write, each deletion of a file, and each change of a volume's node. */
+final class VolumeInvariants {
+    private static final String ONE_WRITER = "a volume has one writer";
+
+    /** What a volume has been since its creation. */
+    private static final class History {
+        final List<Content> states = new ArrayList<>();
+
+        /** For each contentTime, the index of the state that the volume had then. */
+        final Map<Long, Integer> moments = new HashMap<>();
+
+        String home = "";
+
+        /** The index of the state with which the last promotion began. */
+        int promoted;
+
+        boolean is(@Nullable Content content) {
+            return states.isEmpty() || states.getLast().equals(content);
+        }
+    }
+
+    private final World world;
+    private final Journal journal;
+    private final Map<String, VolumeMachine> machines;
+    private final Map<String, History> histories = new HashMap<>();
+
+    /** The uids of the operations and standby copies whose end has been checked. */
+    private final Set<String> ended = new HashSet<>();
+
+    private boolean restored;
+
+    VolumeInvariants(World world, Journal journal, Map<String, VolumeMachine> machines) {
+        this.world = world;
+        this.journal = journal;
+        this.machines = machines;
+        journal.read(this::committed);
+    }
+
+    /** A restored cluster may name a node that a volume has left. From now on, only deletions are checked. */
+    void restored() {
+        restored = true;
+    }
+
+    boolean wasRestored() {
+        return restored;
+    }
+
+    private History history(String volume) {
+        return histories.computeIfAbsent(volume, _ -> new History());
+    }
+
+    private void violated(String invariant, String details) {
+        if (!restored) {
+            world.violated(invariant, details);
+        }
+    }
+
+    /** A container writes. */
+    void write(VolumeMachine on, String volume) {
+        History history = history(volume);
+        Content before = on.disk().volumes().get(volume);
+        if (!history.home.equals(on.name())) {
+            violated(ONE_WRITER, on.name() + " writes to " + volume + ", which is on " + history.home);
+        } else if (!history.is(before)) {
+            violated("a pod sees all writes", on.name() + " has " + before + " of " + history.states.getLast());
+        }
+        Content after = new Content(before);
+        on.disk().volumes().put(volume, after);
+        history.states.add(after);
+    }
+
+    /** The contentTime of a copy that is made now. Each is new, although the clock jumps. */
+    long moment(String volume) {
+        History history = history(volume);
+        long millis = world.instant().toEpochMilli();
+        while (history.moments.putIfAbsent(millis, Math.max(0, history.states.size() - 1)) != null) {
+            millis++;
+        }
+        return millis;
+    }
+
+    /** No disk fails, and users delete neither claims nor the snapshots that reverts take. So each write must stay somewhere. */
+    void deleted(Content content, String how) {
+        if (machines.values().stream().noneMatch(machine -> machine.disk().has(content))) {
+            world.violated("the last copy of a write stays", how + ", which alone has " + content);
+        }
+    }
+
+    /** Without an operation that asks for it, the next write finds the wrong content. */
+    void reverted(VolumeCopy copy, Content content) {
+        if (owner(copy.volume()).filter(owner -> owner.type() == Type.REVERT).isPresent()) {
+            history(copy.volume()).states.add(content);
+        }
+    }
+
+    private Optional<VolumeOperation> owner(String volume) {
+        return journal.all(Resources.VOLUME_OPERATIONS).stream()
+                .filter(operation -> !operation.metadata().finalizers().isEmpty())
+                .map(VolumeOperation::new)
+                .filter(operation -> operation.volumes().contains(volume))
+                .findFirst();
+    }
+
+    private void committed(JournalEntry row) {
+        StoredObject object = row.object();
+        switch (row.key().resource()) {
+            case Resources.PERSISTENT_VOLUMES ->
+                placed(row.key().name(), VolumeHome.hostnames(object.view()).getFirst());
+            case Resources.VOLUME_OPERATIONS -> {
+                VolumeOperation operation = new VolumeOperation(object);
+                if (operation.isFinished() && ended.add(object.header().uid())) {
+                    finished(operation);
+                }
+            }
+            case Resources.VOLUME_COPIES -> {
+                VolumeCopy copy = new VolumeCopy(object.view());
+                if (copy.purpose() == VolumeCopy.Purpose.STANDBY
+                        && copy.isToBeDiscarded()
+                        && ended.add(object.header().uid())
+                        && isComplete(copy)) {
+                    checkSuccessor(copy);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void placed(String volume, String node) {
+        History history = history(volume);
+        String before = history.home;
+        history.home = node;
+        if (before.isEmpty() || before.equals(node)) {
+            return;
+        }
+        Content content = disk(node).volumes().get(volume);
+        if (content != null
+                && owner(volume).filter(owner -> owner.type() == Type.PROMOTE).isPresent()) {
+            if (!history.is(content)) {
+                world.reached(VolumePath.A_PROMOTION_LOSES_WRITES);
+            }
+            history.promoted = history.states.size();
+            history.states.add(content);
+        } else if (!history.is(content)) {
+            violated("a move loses no write", node + " has " + content + " of " + history.states.getLast());
+        }
+    }
+
+    private void finished(VolumeOperation operation) {
+        if (operation.phase() == Phase.FAILED) {
+            if (operation.volumes().stream()
+                    .flatMap(volume -> journal.feed().find(VolumeProcess.volumeKey(volume)).stream())
+                    .anyMatch(volume -> VolumeHome.isClosed(volume.view()))) {
+                world.reached(VolumePath.AN_OPERATION_FAILS_WITH_A_CLOSED_VOLUME);
+            }
+        } else if (operation.type() == Type.REVERT) {
+            world.reached(VolumePath.A_REVERT_SUCCEEDS);
+        } else if (operation.type() == Type.PROMOTE) {
+            checkPromotion(operation);
+        } else if (!operation.volumes().isEmpty()) {
+            world.reached(operation.isDrain() ? VolumePath.A_DRAIN_MOVES_A_VOLUME : VolumePath.A_MOVE_SUCCEEDS);
+            if (operation.volumes().size() > 1) {
+                world.reached(VolumePath.TWO_VOLUMES_MOVE_TOGETHER);
+            }
+        }
+    }
+
+    /** The volume must be as it was at the contentTime, or later. A promotion without a copy promises no time. */
+    private void checkPromotion(VolumeOperation operation) {
+        if (restored || operation.status("copyName").isEmpty()) {
+            return;
+        }
+        String time = operation.status("contentTime");
+        History history = history(operation.volumes().getFirst());
+        Integer since =
+                time.isEmpty() ? null : history.moments.get(Instant.parse(time).toEpochMilli());
+        if (since == null
+                || history.states.subList(since, history.promoted).stream()
+                        .noneMatch(history.states.get(history.promoted)::equals)) {
+            violated(
+                    "a promotion loses only later writes",
+                    operation.object().key() + " lacks writes from before its contentTime " + time);
+        }
+    }
+
+    /** Users never switch standby copies off. The other one may have become the volume since the controller saw it. */
+    private void checkSuccessor(VolumeCopy discarded) {
+        world.reached(VolumePath.A_STANDBY_COPY_IS_REPLACED);
+        if (standbys(discarded.volume())
+                .noneMatch(other -> isComplete(other) || other.install() != VolumeCopy.Install.NOT_YET)) {
+            violated("the last standby copy stays", discarded.name() + " is discarded, and no other is complete");
+        }
+    }
+
+    /** Those that are not discarded. */
+    Stream<VolumeCopy> standbys(String volume) {
+        return journal.all(Resources.VOLUME_COPIES).stream()
+                .map(object -> new VolumeCopy(object.view()))
+                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.STANDBY && !copy.isToBeDiscarded())
+                .filter(copy -> copy.volume().equals(volume));
+    }
+
+    private boolean isComplete(VolumeCopy copy) {
+        return disk(copy.node()).copies().containsKey(copy.name())
+                && !disk(copy.node()).executed().contains(copy.name());
+    }
+
+    private Disk disk(String node) {
+        return Objects.requireNonNull(machines.get(node)).disk();
+    }
+}

@@ -1,0 +1,255 @@
+package dev.troupe.simulator.cluster;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.simulator.cluster.Disk.Content;
+import dev.troupe.simulator.cluster.Disk.Version;
+import dev.troupe.storage.plan.VolumeHolder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What one process of a node does with its volumes: a model of {@code LocalVolumeUpkeep}, {@code VolumeContents} and
+ * {@code CopySender}, with their requests and their lock. Nothing that it has begun goes on after its end.
+ */
+final class VolumeProcess {
+    private final World world;
+    private final WorkerMachine worker;
+    private final Agent agent;
+    private final Disk disk;
+    private final VolumeInvariants invariants;
+    private final Map<String, CompletionStage<?>> locks = new HashMap<>();
+    private final Set<String> mounted = new HashSet<>();
+
+    VolumeProcess(World world, WorkerMachine worker, Disk disk, VolumeInvariants invariants) {
+        this.world = world;
+        this.worker = worker;
+        this.agent = worker.agent();
+        this.disk = disk;
+        this.invariants = invariants;
+    }
+
+    CompletionStage<?> mount(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        if (mounted.contains(uid) && disk.users().containsKey(uid)) {
+            return completedFuture(null);
+        }
+        CompletionStage<?> last = completedFuture(null);
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            if (volume.getPersistentVolumeClaim() != null) {
+                ResourceKey claim = new ResourceKey(
+                        Resources.PERSISTENT_VOLUME_CLAIMS,
+                        pod.getMetadata().getNamespace(),
+                        volume.getPersistentVolumeClaim().getClaimName());
+                last = last.thenCompose(_ -> get(claim))
+                        .thenCompose(found -> admit(Json.text(found.path("spec"), "volumeName"), uid));
+            }
+        }
+        return last.thenRun(() -> mounted.add(uid));
+    }
+
+    private CompletionStage<Void> admit(String name, String pod) {
+        return holding(name, volume -> {
+            if (!disk.users().getOrDefault(pod, Set.of()).contains(name)
+                    && !VolumeHolder.of(volume).orElse(name()).equals(name())) {
+                throw new VolumeFailure("the volume is being moved or restored");
+            }
+            if (worker.volumes().mountedPods().contains(pod)) {
+                disk.users().computeIfAbsent(pod, _ -> new TreeSet<>()).add(name);
+            }
+            if (VolumeContent.of(volume).equals(VolumeContent.NEW)) {
+                disk.volumes().computeIfAbsent(name, _ -> new Content(null));
+            }
+            require(name);
+            return completedFuture(null);
+        });
+    }
+
+    /** Tells the binder of the volumes that pods have created here. */
+    void reportVolumes() {
+        ResourceKey node = ResourceKey.clusterScoped(Resources.NODES, name());
+        for (String name : disk.volumes().keySet()) {
+            if (view().find(volumeKey(name))
+                    .filter(volume -> VolumeContent.of(volume.view()).equals(VolumeContent.NEW))
+                    .isPresent()) {
+                ObjectNode patch = Json.object();
+                patch.putObject("metadata").putObject("annotations").put(VolumeContent.reportKey(name), name);
+                var _ = patch(node, "", patch);
+            }
+        }
+    }
+
+    /** Answers the node that executes the order, by the order as the API has it now. */
+    CompletionStage<Version> offer(String order, boolean isLast) {
+        return get(VolumeCopy.key(order)).thenApply(VolumeCopy::new).thenCompose(copy -> {
+            if (!copy.sourceNode().equals(name())
+                    || copy.isToBeDiscarded()
+                    || copy.phase() == VolumeCopy.Phase.INSTALLED) {
+                throw new VolumeFailure("the order does not let it copy from " + name());
+            }
+            CompletionStage<?> closed = isLast ? whileClosed(copy.sourceVolume(), () -> {}) : completedFuture(null);
+            return closed.thenCompose(_ -> read(copy));
+        });
+    }
+
+    /** The source of a copy, which is on this node. */
+    CompletionStage<Version> read(VolumeCopy copy) {
+        if (!copy.sourceCopy().isEmpty()) {
+            Version snapshot = disk.copies().get(copy.sourceCopy());
+            if (snapshot == null) {
+                throw new VolumeFailure("the node does not have the copy " + copy.sourceCopy());
+            }
+            return completedFuture(snapshot);
+        }
+        String name = copy.sourceVolume();
+        if (copy.purpose() == VolumeCopy.Purpose.MOVE && !copy.isPooled()) {
+            return completedFuture(new Version(require(name), Version.INCONSISTENT));
+        }
+        return get(volumeKey(name)).thenApply(volume -> {
+            String holder = VolumeHolder.of(volume).orElse("");
+            if (!holder.isEmpty() && !holder.equals(name())) {
+                throw new VolumeFailure("the volume has moved to the node " + holder);
+            }
+            return new Version(require(name), invariants.moment(name));
+        });
+    }
+
+    CompletionStage<Void> install(VolumeCopy copy, Content content) {
+        return whileClosed(copy.volume(), () -> {
+            world.trace(() -> name() + " installs " + copy.name() + " with " + content);
+            Content old = disk.volumes().put(copy.volume(), content);
+            if (old != null && copy.purpose() == VolumeCopy.Purpose.REVERT) {
+                invariants.reverted(copy, content);
+                invariants.deleted(old, name() + " replaces " + copy.volume());
+            } else if (old != null) {
+                world.reached(VolumePath.OLD_CONTENT_IS_SET_ASIDE);
+                disk.setAside().add(old);
+            }
+        });
+    }
+
+    CompletionStage<Boolean> isElsewhere(String name) {
+        return get(volumeKey(name)).thenCompose(this::isElsewhere);
+    }
+
+    private CompletionStage<Boolean> isElsewhere(JsonNode volume) {
+        return get(ResourceKey.clusterScoped(Resources.NODES, name()))
+                .thenApply(node -> !VolumeHome.isOn(volume, node));
+    }
+
+    CompletionStage<Void> deleteIfElsewhere(String name) {
+        return holding(name, volume -> isElsewhere(volume).thenAccept(isElsewhere -> {
+            if (isElsewhere && disk.volumes().containsKey(name)) {
+                requireUnused(name);
+                Content old = require(name);
+                disk.volumes().remove(name);
+                invariants.deleted(old, name() + " deletes " + name);
+            }
+        }));
+    }
+
+    private CompletionStage<Void> whileClosed(String name, Runnable work) {
+        return holding(name, volume -> {
+            if (!VolumeHome.isClosed(volume)) {
+                throw new VolumeFailure("the volume " + name + " is not closed");
+            }
+            requireUnused(name);
+            work.run();
+            return completedFuture(null);
+        });
+    }
+
+    /** Takes the volume's lock, and then reads its PersistentVolume. */
+    private CompletionStage<Void> holding(String name, Function<JsonNode, CompletionStage<Void>> work) {
+        CompletionStage<Void> done = locks.getOrDefault(name, completedFuture(null))
+                .handle((_, _) -> name)
+                .thenCompose(_ -> get(volumeKey(name)))
+                .thenCompose(work);
+        locks.put(name, done);
+        return done;
+    }
+
+    private void requireUnused(String name) {
+        if (disk.isUsed(name)) {
+            throw new VolumeFailure("waiting until no pod has the volume mounted");
+        }
+    }
+
+    private Content require(String name) {
+        Content content = disk.volumes().get(name);
+        if (content == null) {
+            throw new VolumeFailure("the node has no content of the volume " + name);
+        }
+        return content;
+    }
+
+    static ResourceKey volumeKey(String name) {
+        return ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, name);
+    }
+
+    CompletionStage<JsonNode> get(ResourceKey key) {
+        return whileAlive(() -> worker.link().get(key).thenApply(StoredObject::view));
+    }
+
+    CompletionStage<?> patch(ResourceKey key, String part, ObjectNode patch) {
+        WriteOptions options = WriteOptions.internal(UserInfo.node(name()), "node-agent", world.instant());
+        return whileAlive(() -> worker.link()
+                .write(new WriteRequest.Patch(key, part, WriteRequest.PatchType.MERGE, Json.write(patch), options)));
+    }
+
+    /** Takes some time, in which the process may end. */
+    CompletionStage<Void> work(Duration most) {
+        return whileAlive(() -> world.after(world.upTo(most, "disk/" + name())));
+    }
+
+    <T> CompletionStage<T> whileAlive(Supplier<CompletionStage<T>> step) {
+        if (!isAlive()) {
+            return new CompletableFuture<>();
+        }
+        CompletionStage<T> result = step.get();
+        return result.handle((_, _) -> isAlive()).thenCompose(alive -> alive ? result : new CompletableFuture<>());
+    }
+
+    boolean isAlive() {
+        return !agent.hasEnded();
+    }
+
+    boolean isReachable() {
+        return isAlive() && worker.isConnected();
+    }
+
+    String name() {
+        return worker.name();
+    }
+
+    View view() {
+        return worker.view();
+    }
+
+    Disk disk() {
+        return disk;
+    }
+}
