@@ -149,6 +149,10 @@ class ITVolumeCopies {
 
         nodes.unmount("n1", "a");
         assertThat(nodes.orphans("n1")).containsExactly("pv");
+        Volumes.notify(nodes.cluster, "pv", VolumeDeletion.RECLAIMED);
+        assertThat(nodes.orphans("n1")).containsExactly("pv");
+        Volumes.notify(nodes.cluster, "pv", VolumeDeletion.REQUESTED);
+        assertThat(nodes.orphans("n1")).isEmpty();
         assertThat(nodes.order("late", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
                         .message())
                 .isEqualTo("the volume has moved to the node n2");

@@ -2,11 +2,13 @@ package dev.troupe.client.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.VolumeDeletion;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +39,7 @@ public final class OrphanedVolumes implements AutoCloseable {
     }
 
     /**
-     * The listed volumes with a name.
+     * The listed volumes with a name, also those that a move or a promotion has left behind.
      *
      * @throws IllegalArgumentException if there is none, or it has a PersistentVolume again
      */
@@ -50,14 +52,21 @@ public final class OrphanedVolumes implements AutoCloseable {
                     "no node has an orphaned volume " + name + "; see troupe volume orphans");
         }
         RestResponse volume = api.get("/api/v1/persistentvolumes/" + name).send();
-        if (!volume.missing()) {
-            volume.orThrow("volume " + name);
+        if (volume.missing()) {
+            return found;
+        }
+        JsonNode object = volume.orThrow("volume " + name).body();
+        String holder = ObjectMetaView.of(object).annotation(VolumeHome.HOLDER);
+        List<OnNode> leftBehind = found.stream()
+                .filter(orphan -> !holder.isEmpty() && !holder.equals(orphan.node()))
+                .toList();
+        if (leftBehind.isEmpty()) {
             throw new IllegalArgumentException("volume " + name + " has a PersistentVolume again");
         }
-        return found;
+        return leftBehind;
     }
 
-    /** Asks the node to delete the content. It does not if the volume has a PersistentVolume by then. */
+    /** Asks the node to delete the content. It does not if a PersistentVolume names that node by then. */
     public void remove(OnNode orphan) throws IOException {
         byte[] patch = Json.write(VolumeDeletion.patch(orphan.volume().name(), VolumeDeletion.REQUESTED));
         api.patch("/api/v1/nodes/" + orphan.node())

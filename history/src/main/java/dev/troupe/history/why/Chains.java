@@ -92,7 +92,7 @@ final class Chains {
             case NODE -> acted.get().entry().exists() ? acted.get() : search.start(acted.get(), Chains::isDeleted);
             case ENDED -> search.start(row, Chains::hasEnded);
             case SURPLUS, CORRECTS, UNUSED -> acted.get();
-            case PREEMPTED, BELONGS -> search.creation(acted.get());
+            case PREEMPTED, BELONGS, VOLUME -> search.creation(acted.get());
             case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, STOPPED -> null;
         };
     }

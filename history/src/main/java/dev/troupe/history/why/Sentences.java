@@ -151,6 +151,7 @@ final class Sentences {
             case TAINT -> " for the taint " + (readable ? cause.note() : "of its node");
             case PREEMPTED -> " to make room for a pod of higher priority";
             case REBALANCED -> " to spread pods over the nodes";
+            case VOLUME -> " to move or restore its volume";
             case UNKNOWN, MORE, FEWER, RESIZED, SPEC, WORK, BELONGS, STOPPED -> "";
         };
     }

@@ -120,7 +120,7 @@ class EntryCodecTest {
         assertThat(Arrays.stream(Reason.values()).map(reason -> reason.at(0).reason()))
                 .contains(
                         ("unknown more fewer resized template spec work replaces surplus corrects ended limit expired concluded"
-                                        + " schedule overtaken metrics node taint silent owner namespace preempted rebalanced belongs stopped")
+                                        + " schedule overtaken metrics node taint silent owner namespace preempted rebalanced belongs volume stopped")
                                 .split(" ", -1));
     }
 

@@ -11,6 +11,8 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Cause;
+import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -30,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs VolumeOperations, and keeps standby copies. A key is an operation, a namespace (whose pending operations start one by one),
@@ -177,7 +180,11 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
         Facts facts =
                 new Facts(context.feed(), placement, copyNames, context.clock().instant());
         Optional<StoredObject> object = context.feed().find(key);
+        Cause cause = object.filter(_ -> key.resource().equals(Resources.VOLUME_OPERATIONS))
+                .map(Reason.VOLUME::at)
+                .orElse(null);
         return take(
+                cause,
                 switch (key.resource()) {
                     case Resources.NAMESPACES -> OperationStart.next(facts, key.name());
                     case Resources.PERSISTENT_VOLUMES ->
@@ -213,7 +220,8 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
         return operation.phase() == Phase.PENDING ? NextStep.NOTHING : new OperationRun(facts, operation).next();
     }
 
-    private CompletionStage<ReconcileResult> take(NextStep step) {
+    /** @param cause for the deletion of a pod */
+    private CompletionStage<ReconcileResult> take(@Nullable Cause cause, NextStep step) {
         return switch (step) {
             case NextStep.Create(ResourceKey key, ObjectNode object) ->
                 writer.create(key, object)
@@ -229,7 +237,7 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
                             return written;
                         }));
             }
-            case NextStep.Delete(StoredObject object) -> ReconcileResult.of(writer.deleteUnchanged(object));
+            case NextStep.Delete(StoredObject object) -> ReconcileResult.of(writer.because(object.key().resource().equals(Resources.PODS) ? cause : null).deleteUnchanged(object));
             case NextStep.Warn(StoredObject regarding, String reason, String message) -> {
                 context.events().record(regarding, "", "Warning", reason, message, COMPONENT);
                 yield CompletableFuture.completedFuture(ReconcileResult.again(Standby.RECHECK));

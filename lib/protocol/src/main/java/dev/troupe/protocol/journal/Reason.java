@@ -62,6 +62,8 @@ public enum Reason {
     BELONGS,
     /** In this very row the pod that owns the object was done, and so has no more use for it. */
     UNUSED,
+    /** The VolumeOperation in this row moves a volume of the pod, or replaces its content. */
+    VOLUME,
     /** The node's agent stopped containers; the note has a line {@code NAME: why} for each. */
     STOPPED;
 

@@ -32,7 +32,7 @@ final class Invariants implements EventRecorder {
     private static final Set<String> DERIVED =
             Set.of(Resources.IP_ADDRESSES, Resources.ENDPOINTS, Resources.ENDPOINT_SLICES);
 
-    /** These give their deletions no causes. */
+    /** These give causes only when they delete pods. */
     private static final Set<String> WITHOUT_CAUSES = Set.of(
             "system:serviceaccount:kube-system:volume-operation-controller",
             "system:serviceaccount:kube-system:volume-snapshot-controller");
@@ -132,7 +132,7 @@ final class Invariants implements EventRecorder {
         }
         if (row.event().cause() == null
                 && !by.equals(Users.USER.user())
-                && !WITHOUT_CAUSES.contains(by)
+                && (!WITHOUT_CAUSES.contains(by) || row.key().resource().equals(Resources.PODS))
                 && !DERIVED.contains(row.key().resource())) {
             world.violated("each deletion has a cause", by + " deletes " + row.key() + " without one");
         }
