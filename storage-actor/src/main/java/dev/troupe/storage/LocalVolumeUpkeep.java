@@ -95,7 +95,8 @@ final class LocalVolumeUpkeep {
     private void listCopies(LocalVolumeDeletions deletions) {
         try {
             List<Path> folders = copies.all();
-            Set<String> ordered = objects.copies(node).stream().map(copy -> copy.key().name()).collect(Collectors.toSet());
+            Set<String> ordered =
+                    objects.copies(node).stream().map(copy -> copy.key().name()).collect(Collectors.toSet());
             for (Path folder : folders) {
                 if (!ordered.contains(String.valueOf(folder.getFileName()))) {
                     deletions.isUnordered(folder);

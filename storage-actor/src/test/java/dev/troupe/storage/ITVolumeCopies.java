@@ -203,7 +203,9 @@ class ITVolumeCopies {
         write(nodes.mount("n1", "a"), 100);
         nodes.unmount("n1", "a");
         nodes.closeVolume();
-        assertThat(nodes.order("move", Purpose.MOVE, "n2", "{'install': 'Latest', " + OF_VOLUME + "}").phase()).isEqualTo(Phase.INSTALLED);
+        assertThat(nodes.order("move", Purpose.MOVE, "n2", "{'install': 'Latest', " + OF_VOLUME + "}")
+                        .phase())
+                .isEqualTo(Phase.INSTALLED);
         nodes.change("move", "{'discard': true}");
 
         assertThat(nodes.change("move", "{'discard': false}").phase()).isEqualTo(Phase.LOST);
@@ -212,7 +214,8 @@ class ITVolumeCopies {
     @Test
     void aBrokenPoolDoesNotStopOtherVolumes() throws IOException {
         nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
-        Files.writeString(Files.createDirectories(folder.resolve("n1/volume-copies")).resolve("pool.img"), "damaged");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("n1/volume-copies")).resolve("pool.img"), "damaged");
         write(nodes.mount("n1", "a"), 100);
         nodes.unmount("n1", "a");
 

@@ -223,7 +223,8 @@ public final class LoopImages implements VolumeImages {
         if (found.isEmpty()) {
             return found;
         }
-        List<String> own = Subprocess.output("losetup", "--list", "--noheadings", "--output=NAME", "--associated", image.toString())
+        List<String> own = Subprocess.output(
+                        "losetup", "--list", "--noheadings", "--output=NAME", "--associated", image.toString())
                 .lines()
                 .map(String::strip)
                 .toList();

@@ -94,7 +94,8 @@ public final class CopyFiles {
     }
 
     boolean isAbandoned(VolumeCopy copy) throws IOException {
-        return isExecuted(copy) && Files.readString(executed().resolve(copy.name())).equals(ABANDONED);
+        return isExecuted(copy)
+                && Files.readString(executed().resolve(copy.name())).equals(ABANDONED);
     }
 
     private Path executed() {

@@ -160,7 +160,9 @@ record CopyStep(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots,
             files.markExecuted(copy);
         } else if (copy.purpose() == Purpose.NEW && files.isExecuted(copy)) {
             node.volumes().deleteIfElsewhere(copy);
-        } else if (copy.purpose() == Purpose.MOVE && files.isExecuted(copy) && node.volumes().isElsewhere(copy)) {
+        } else if (copy.purpose() == Purpose.MOVE
+                && files.isExecuted(copy)
+                && node.volumes().isElsewhere(copy)) {
             files.markAbandoned(copy);
         }
         deleteFiles(copy);

@@ -188,8 +188,7 @@ final class OperationStart {
     /** It waits for nodes, because they come one by one to a cluster that was made from a backup. */
     private NextStep restore() {
         Optional<String> archive = facts.nodes().stream()
-                .filter(node ->
-                        VolumeArchive.isOn(node.view()))
+                .filter(node -> VolumeArchive.isOn(node.view()))
                 .map(node -> node.key().name())
                 .filter(facts::isReady)
                 .min(Comparator.comparing(node -> !node.equals(home)));

@@ -237,7 +237,9 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
                             return written;
                         }));
             }
-            case NextStep.Delete(StoredObject object) -> ReconcileResult.of(writer.because(object.key().resource().equals(Resources.PODS) ? cause : null).deleteUnchanged(object));
+            case NextStep.Delete(StoredObject object) ->
+                ReconcileResult.of(writer.because(object.key().resource().equals(Resources.PODS) ? cause : null)
+                        .deleteUnchanged(object));
             case NextStep.Warn(StoredObject regarding, String reason, String message) -> {
                 context.events().record(regarding, "", "Warning", reason, message, COMPONENT);
                 yield CompletableFuture.completedFuture(ReconcileResult.again(Standby.RECHECK));

@@ -130,7 +130,9 @@ class ReplacementTest {
 
     private void giveArchive() {
         cluster.annotate(OperatedCluster.node("n3"), VolumeArchive.ANNOTATION, "true");
-        cluster.objects.edit(OperatedCluster.node("n3"), node -> node.withObject("/metadata/labels").put(NodeKeys.CONTROL_LABEL, ""));
+        cluster.objects.edit(
+                OperatedCluster.node("n3"),
+                node -> node.withObject("/metadata/labels").put(NodeKeys.CONTROL_LABEL, ""));
     }
 
     @Test

@@ -21,7 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** PostgreSQL on a volume in the pool, against the same on a plain volume. It needs root, and no cluster. */
-@Command(name = "volume-pool", description = "pgbench and snapshots on a volume in the pool, and their ratios to a plain volume.")
+@Command(
+        name = "volume-pool",
+        description = "pgbench and snapshots on a volume in the pool, and their ratios to a plain volume.")
 final class VolumePoolBenchmark implements Callable<Integer> {
     private static final long VOLUME_BYTES = 8L << 30;
     private static final Pattern RATE = Pattern.compile("tps = ([\\d.]+)");
@@ -56,7 +58,8 @@ final class VolumePoolBenchmark implements Callable<Integer> {
                     },
                     plain::transactionsPerSecond);
             System.out.println("volume-pool pgbench " + rates.line("tps"));
-            PairedMeasurement holds = PairedMeasurement.inTurns(rounds, () -> pooled.reflink(snapshot), () -> plain.freezeAndCompare(copy, pool));
+            PairedMeasurement holds = PairedMeasurement.inTurns(
+                    rounds, () -> pooled.reflink(snapshot), () -> plain.freezeAndCompare(copy, pool));
             System.out.println("volume-pool snapshotHoldsWrites " + holds.line("ms"));
         } finally {
             LinuxStorage.release(state);
@@ -82,14 +85,16 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         }
 
         private String run(String program, String... arguments) throws IOException {
-            List<String> command = new ArrayList<>(List.of("setpriv", "--reuid=troupe", "--regid=troupe", "--clear-groups", "env", "-C", "/"));
+            List<String> command = new ArrayList<>(
+                    List.of("setpriv", "--reuid=troupe", "--regid=troupe", "--clear-groups", "env", "-C", "/"));
             command.add(programs.resolve(program).toString());
             command.addAll(List.of(arguments));
             return Subprocess.output(command, "");
         }
 
         double transactionsPerSecond() throws IOException {
-            return RATE.matcher(run("pgbench", "-h", folder, "-n", "-c", "4", "-T", Integer.toString(seconds), "postgres"))
+            return RATE.matcher(
+                            run("pgbench", "-h", folder, "-n", "-c", "4", "-T", Integer.toString(seconds), "postgres"))
                     .results()
                     .mapToDouble(found -> Double.parseDouble(found.group(1)))
                     .findFirst()

@@ -80,7 +80,10 @@ final class CopyOrders {
                 .whenComplete((pause, failure) -> {
                     running.remove(name);
                     if (failure == null) {
-                        known.replace(name, last, new Known(last.spec(), world.elapsed().plus(pause), 0));
+                        known.replace(
+                                name,
+                                last,
+                                new Known(last.spec(), world.elapsed().plus(pause), 0));
                         return;
                     }
                     Throwable cause = Failures.cause(failure);

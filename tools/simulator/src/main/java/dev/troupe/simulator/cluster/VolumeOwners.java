@@ -211,7 +211,8 @@ final class VolumeOwners {
      */
     void repair(Map<String, VolumeMachine> machines, boolean wasRestored) {
         List<VolumeOperation> operations = VolumeOperation.in(journal.feed(), NAMESPACE);
-        if (operations.stream().anyMatch(each -> !each.isFinished() && each.phase() != VolumeOperation.Phase.STARTING)) {
+        if (operations.stream()
+                .anyMatch(each -> !each.isFinished() && each.phase() != VolumeOperation.Phase.STARTING)) {
             return;
         }
         for (LocalClaim claim : claims()) {

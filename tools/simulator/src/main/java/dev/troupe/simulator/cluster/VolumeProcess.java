@@ -161,14 +161,16 @@ final class VolumeProcess {
     }
 
     CompletionStage<Void> deleteIfElsewhere(String name) {
-        return holding(name, volume -> isElsewhere(volume).thenAccept(isElsewhere -> {
-            if (isElsewhere && disk.volumes().containsKey(name)) {
-                requireUnused(name);
-                Content old = require(name);
-                disk.volumes().remove(name);
-                invariants.deleted(old, name() + " deletes " + name);
-            }
-        }));
+        return holding(
+                name,
+                volume -> isElsewhere(volume).thenAccept(isElsewhere -> {
+                    if (isElsewhere && disk.volumes().containsKey(name)) {
+                        requireUnused(name);
+                        Content old = require(name);
+                        disk.volumes().remove(name);
+                        invariants.deleted(old, name() + " deletes " + name);
+                    }
+                }));
     }
 
     private CompletionStage<Void> whileClosed(String name, Runnable work) {

@@ -15,7 +15,8 @@ public interface VolumeArchive {
     /** A worker can write that annotation too, but not the label of control nodes. */
     static boolean isOn(JsonNode node) {
         ObjectMetaView metadata = ObjectMetaView.of(node);
-        return metadata.annotation(ANNOTATION).equals("true") && metadata.labels().containsKey(NodeKeys.CONTROL_LABEL);
+        return metadata.annotation(ANNOTATION).equals("true")
+                && metadata.labels().containsKey(NodeKeys.CONTROL_LABEL);
     }
 
     /**
