@@ -48,6 +48,18 @@ public final class CopyPrograms {
         return isDone;
     }
 
+    public static boolean hasReflinks(Path folder) throws IOException {
+        Path probe = folder.resolve("probe");
+        Path copy = folder.resolve("probe-copy");
+        DurableFiles.write(probe, DurableFiles.Access.PRIVATE, "probe");
+        try {
+            return reflink(probe, copy);
+        } finally {
+            Files.delete(probe);
+            Files.deleteIfExists(copy);
+        }
+    }
+
     /** Writes what the kernel has cached of a mounted file system, or of a device. */
     public static void flush(Path folderOrDevice) throws IOException {
         LoopImages.runToEnd(

@@ -58,7 +58,7 @@ public final class CopyPool {
         if (mounts.below(folder).contains(folder) && hasFile()) {
             mounts.unmount(folder);
         }
-        if (!hasFile() && !hasCopies() && !hasReflinks()) {
+        if (!hasFile() && !hasCopies() && !CopyPrograms.hasReflinks(folder)) {
             FileTrees.delete(folder);
             DurableFiles.createDirectories(folder);
             create();
@@ -75,18 +75,6 @@ public final class CopyPool {
     private boolean hasCopies() throws IOException {
         return !LocalVolumeFiles.entries(folder.resolve("copies")).isEmpty()
                 || !LocalVolumeFiles.entries(folder.resolve("volumes")).isEmpty();
-    }
-
-    private boolean hasReflinks() throws IOException {
-        Path probe = folder.resolve("probe");
-        Path copy = folder.resolve("probe-copy");
-        DurableFiles.write(probe, DurableFiles.Access.PRIVATE, "probe");
-        try {
-            return CopyPrograms.reflink(probe, copy);
-        } finally {
-            Files.delete(probe);
-            Files.deleteIfExists(copy);
-        }
     }
 
     private void create() throws IOException {

@@ -29,7 +29,7 @@ record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands
         boolean isDirectory = copy.form() == VolumeForm.DIRECTORY;
         Files.deleteIfExists(draft);
         try {
-            boolean isInstant = !isDirectory && CopyPrograms.reflink(content, draft);
+            boolean isInstant = !isDirectory && sharesBlocks(content, folder.path());
             if (isDirectory) {
                 pool.requireRoom(CopyPrograms.usedBytes(content));
             } else if (!isInstant) {
@@ -52,6 +52,12 @@ record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands
         }
     }
 
+    /** A trial with the volume itself would hold its writes once more. */
+    private static boolean sharesBlocks(Path content, Path folder) throws IOException {
+        return Files.getAttribute(content, "unix:dev").equals(Files.getAttribute(folder, "unix:dev"))
+                && CopyPrograms.hasReflinks(folder);
+    }
+
     private void exactly(VolumeCopy copy, Path draft, boolean isInstant) throws IOException {
         Path content = volumes.require(copy.sourceVolume(), copy.form());
         if (copy.form() == VolumeForm.DIRECTORY) {
@@ -63,12 +69,10 @@ record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands
         if (inUse != null && copy.purpose() != VolumeCopy.Purpose.STANDBY) {
             CopyPrograms.flush(inUse);
         }
-        if (isInstant) {
-            Files.delete(draft);
-            if (!CopyPrograms.reflink(content, draft)) {
-                throw new IOException("cannot make a reflink of " + content + "; the disk may be full");
-            }
-        } else if (inUse == null || Files.isDirectory(inUse)) {
+        if (isInstant && CopyPrograms.reflink(content, draft)) {
+            return;
+        }
+        if (inUse == null || Files.isDirectory(inUse)) {
             try (CopyPrograms.Hold _ = inUse == null ? () -> {} : CopyPrograms.freeze(inUse)) {
                 Blocks.align(content, draft, pool);
             }

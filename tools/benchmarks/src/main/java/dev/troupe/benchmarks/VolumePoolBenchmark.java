@@ -48,18 +48,17 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         CopyPool pool = new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0);
         try (Database pooled = new Database(pool.open().resolve("image"), state.resolve("pooled"), host);
                 Database plain = new Database(state.resolve("image"), state.resolve("plain"), host)) {
-            Path snapshot = pool.open().resolve("snapshot");
             Path copy = pool.open().resolve("copy");
             PairedMeasurement rates = PairedMeasurement.inTurns(
                     rounds,
                     () -> {
-                        pooled.reflink(snapshot); // as for a standby copy, so that writes must unshare their blocks
+                        pooled.reflink(); // as for a standby copy, so that writes must unshare their blocks
                         return pooled.transactionsPerSecond();
                     },
                     plain::transactionsPerSecond);
             System.out.println("volume-pool pgbench " + rates.line("tps"));
-            PairedMeasurement holds = PairedMeasurement.inTurns(
-                    rounds, () -> pooled.reflink(snapshot), () -> plain.freezeAndCompare(copy, pool));
+            PairedMeasurement holds =
+                    PairedMeasurement.inTurns(rounds, () -> pooled.reflink(), () -> plain.freezeAndCompare(copy, pool));
             System.out.println("volume-pool snapshotHoldsWrites " + holds.line("ms"));
         } finally {
             LinuxStorage.release(state);
@@ -71,6 +70,7 @@ final class VolumePoolBenchmark implements Callable<Integer> {
     private final class Database implements AutoCloseable {
         private final Path image;
         private final String folder;
+        private int snapshots;
 
         Database(Path image, Path mount, HostStorage host) throws IOException {
             this.image = image;
@@ -102,8 +102,8 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         }
 
         /** Milliseconds, with the start of the program. */
-        double reflink(Path snapshot) throws IOException {
-            Files.deleteIfExists(snapshot);
+        double reflink() throws IOException {
+            Path snapshot = image.resolveSibling("snapshot-" + snapshots++);
             CopyPrograms.flush(Path.of(folder));
             long start = System.nanoTime();
             if (!CopyPrograms.reflink(image, snapshot)) {
