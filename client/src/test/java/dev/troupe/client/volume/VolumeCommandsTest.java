@@ -159,12 +159,15 @@ class VolumeCommandsTest {
         answers.put(
                 "/volumecopies",
                 "200 {'items':[" + copy("Standby", "n2", 50, "") + ',' + copy("Standby", "n3", 5, "") + "]}");
-        for (String words : List.of("move pvc/data", "promote pvc/data -y", "restore pvc/data --backup b7 -y")) {
+        for (String words : List.of(
+                "move pvc/data",
+                "promote pvc/data -y",
+                "promote pvc/data -y --node n4",
+                "restore pvc/data --backup b7 -y")) {
             script.addAll(List.of("201 {}", "200 {'status':{'phase':'Succeeded'}}"));
             assertThat(command(folder, words)).as(words).isZero();
         }
-        for (String words : List.of(
-                "move pod/data", "move pvc/data -n other", "move pvc/data --to=", "promote pvc/data -y --node n4")) {
+        for (String words : List.of("move pod/data", "move pvc/data -n other", "move pvc/data --to=")) {
             assertThat(command(folder, words)).as(words).isOne();
         }
         assertThat(posted)
@@ -172,6 +175,7 @@ class VolumeCommandsTest {
                 .containsExactly(
                         json("{'type':'Move','claimName':'data'}"),
                         json("{'type':'Promote','claimName':'data','nodeName':'n3'}"),
+                        json("{'type':'Promote','claimName':'data','nodeName':'n4'}"),
                         json("{'type':'Restore','claimName':'data','backup':'b7'}"));
     }
 
