@@ -58,7 +58,9 @@ final class ObjectUpdate {
         if (kind.updatesNeedVersion() && isWhole) {
             Preconditions.requireVersion(kind, current, update.object());
         }
-        return change(current, Before.of(current, update.options(), format), update.object(), attempt);
+        // A copy, because the body loses its resourceVersion, and the same request may be sent again.
+        ObjectNode body = update.object().deepCopy();
+        return change(current, Before.of(current, update.options(), format), body, attempt);
     }
 
     Decision patch(StoredObject current, WriteRequest.Patch patch, WriteAttempt attempt) {

@@ -82,6 +82,17 @@ class ObjectEngineTest {
         assertRefused(() -> engine.decide(present, update(configMap("b"), "4", ""), NOW), 409, "Conflict");
     }
 
+    /** On its own node, an entity gets the very same request again if its answer is late. */
+    @Test
+    void anUpdateThatIsSentAgainKeepsItsPrecondition() {
+        StoredObject present = committed(engine.decide(null, create("a"), NOW), 5);
+        WriteRequest late = update(configMap("b"), "5", "");
+        present = committed(engine.decide(present, late, NOW), 6);
+        StoredObject newest = committed(engine.decide(present, update(configMap("c"), "6", ""), NOW), 7);
+
+        assertRefused(() -> engine.decide(newest, late, NOW), 409, "Conflict");
+    }
+
     @Test
     void refusesAnotherIncarnation() {
         StoredObject present = committed(engine.decide(null, create("a"), NOW), 5);
