@@ -110,7 +110,7 @@ public final class Watchdog {
         try {
             // In this order, a pause of the JVM between the two can only shorten the lease.
             long until = uptimeMillis() + lease.leftNanos() / NANOS_PER_MILLI;
-            byte[] line = (until + "\n").getBytes(StandardCharsets.US_ASCII);
+            byte[] line = (" " + until + "\n").getBytes(StandardCharsets.US_ASCII);
             pipe.getChannel().write(ByteBuffer.wrap(line));
             silent = false;
         } catch (IOException e) {

@@ -39,17 +39,17 @@ start() {
   echo "$jvm" >"$state/node.pid.next" && mv "$state/node.pid.next" "$state/node.pid"
 }
 
-# Reads one renewal from the pipe, and waits at most $1 seconds for it.
+# Reads one renewal from the pipe, and waits at most $1 seconds for it. A read that times out can swallow the character that
+# it has just got, so only the blank that begins a line is awaited. The rest is there by then, because a line is one write.
 receive() {
-  local part line
-  if read -r -t "$1" part <&3; then
-    line=$rest$part rest=''
-    if ((line > until_ms)); then # a lease is never shortened
-      until_ms=$line
-      echo "$until_ms" >"$state/lease.until"
-    fi
-  else
-    rest+=$part # the read timed out in the middle of a line
+  local first='' line
+  IFS='' read -r -N 1 -t "$1" first <&3
+  [ -n "$first" ] || return 0
+  read -r line <&3
+  line=$first$line
+  if ((line > until_ms)); then # a lease is never shortened
+    until_ms=$((line))
+    echo "$until_ms" >"$state/lease.until"
   fi
 }
 
@@ -112,7 +112,6 @@ read -r until_ms 2>/dev/null <"$state/lease.until" || until_ms=0
 held=true
 pending=false
 restarting=false
-rest=''
 if [ -n "$follows" ]; then jvm=$follows; else start "$@"; fi
 
 # Removes the shared address from its network device. It first resets the connections to it, if the kernel can do that:

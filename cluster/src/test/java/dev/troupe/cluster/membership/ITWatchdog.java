@@ -164,6 +164,25 @@ class ITWatchdog {
         assertThat(pod.waitFor(500, TimeUnit.MILLISECONDS)).isFalse();
     }
 
+    /** Two renewals that are read as one number would be a lease that never ends. */
+    @Test
+    void readsEachRenewalWholeAlthoughItsReadsTimeOut() throws Exception {
+        Path program = folder.resolve("watchdog.sh");
+        Watchdog.write(program);
+        Process reader = start(List.of("bash", "-c", """
+            eval "$(sed -n '/^receive()/,/^}/p' "$0")"
+            state=$1 until_ms=0
+            mkfifo "$state/pipe" && exec 3<>"$state/pipe"
+            for ((i = 10000001; i <= 10001000; i++)); do
+              echo " $i" >&3
+              while read -r -t 0 <&3; do receive "0.0000$((i % 90 + 10))"; done
+              ((until_ms == i)) || exit 1
+            done""", program.toString(), state.toString()));
+
+        assertThat(reader.waitFor()).isZero();
+        assertThat(state.resolve("lease.until")).hasContent("10001000");
+    }
+
     private void signal(String signal, Process process) throws Exception {
         assertThat(start(List.of("bash", "-c", "kill " + signal + " " + process.pid()))
                         .waitFor())
