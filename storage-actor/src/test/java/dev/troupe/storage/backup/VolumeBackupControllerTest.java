@@ -179,6 +179,8 @@ class VolumeBackupControllerTest {
         start();
         awaitLive("BACKUP c1 w1");
         report(live().getFirst(), "message", "the target is full");
+        policy("30m"); // when the order follows, the controller has also seen the message
+        await().until(() -> live().getFirst().interval().toMinutes() == 30);
         clock.advance(Duration.ofHours(4));
         policy("1h");
 
