@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class Main {
     private static final int MAX_FAILURES_SHOWN = 5;
     private static final int MAX_LINES_SHOWN = 40;
+    private static final int MAX_LINES_IN_SUMMARY = 8;
     private static final int MAX_LINE_LENGTH = 400;
 
     private final Path checkout;
@@ -82,8 +83,10 @@ public final class Main {
             }
             total = total.plus(result);
         }
-        total.failures()
-                .forEach(failed -> out.println("FAILED " + failed.test() + "; the logs are in " + failed.logs()));
+        total.failures().forEach(failed -> {
+            out.println("FAILED " + failed.test() + "; the logs are in " + failed.logs());
+            failed.cause().lines().limit(MAX_LINES_IN_SUMMARY).forEach(this::quote);
+        });
         out.println(total.count());
         return total.isGreen();
     }
