@@ -1,5 +1,6 @@
 package dev.troupe.persistence.replication;
 
+import dev.troupe.host.process.VitalProcess;
 import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.JournalSize;
 import dev.troupe.persistence.database.Migrations;
@@ -42,7 +43,9 @@ record NodeDatabase(Database database, Path directory) implements MemberDatabase
 
     @Override
     public MemberStore openStore() throws SQLException {
-        return new PostgresStore(database);
+        PostgresStore store = new PostgresStore(database);
+        VitalProcess.prefer(store.serverProcess());
+        return store;
     }
 
     @Override

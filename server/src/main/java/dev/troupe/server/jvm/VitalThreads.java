@@ -1,5 +1,6 @@
 package dev.troupe.server.jvm;
 
+import dev.troupe.host.process.VitalProcess;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class VitalThreads {
      */
     public static final List<String> JVM_OPTIONS = List.of(
             "-XX:ThreadPriorityPolicy=1",
-            "-XX:JavaPriority" + PRIORITY + "_To_OSPriority=-10",
+            "-XX:JavaPriority" + PRIORITY + "_To_OSPriority=" + VitalProcess.NICE,
             "-XX:JavaPriority9_To_OSPriority=-15",
             "-XX:CompilerThreadPriority=-5");
 

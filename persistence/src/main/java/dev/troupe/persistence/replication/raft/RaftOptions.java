@@ -4,6 +4,7 @@ import dev.troupe.persistence.replication.ReplicationSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -65,6 +66,7 @@ public final class RaftOptions {
 
     RaftProperties server() {
         RaftProperties properties = client();
+        RaftConfigKeys.Rpc.setType(properties, new QuietGrpc());
         GrpcConfigKeys.Server.setHost(properties, settings.host());
         GrpcConfigKeys.Server.setPort(properties, settings.port());
         // Heartbeats do not wait behind large entries. MemberUpkeep ends the lead of a member whose entries do not

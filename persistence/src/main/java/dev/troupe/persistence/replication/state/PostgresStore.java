@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.postgresql.PGConnection;
 
 /** A member's tables in PostgreSQL, on one connection. */
 public final class PostgresStore implements MemberStore {
@@ -39,6 +40,11 @@ public final class PostgresStore implements MemberStore {
 
     public PostgresStore(Database database) throws SQLException {
         this.connection = database.dedicated();
+    }
+
+    /** The id of the server's process that works for this connection. */
+    public int serverProcess() throws SQLException {
+        return connection.unwrap(PGConnection.class).getBackendPID();
     }
 
     @Override

@@ -16,8 +16,11 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -26,11 +29,13 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +92,61 @@ class ITRatisFaults {
                         && leader.getInfo().isLeader());
 
         await("without commands it steps down").until(() -> !leader.getInfo().isLeader());
+    }
+
+    @Test
+    void floodsAFollowerThatIsBehindWithHeartbeats() throws Exception {
+        try (SlowFollower follower = new SlowFollower()) {
+            Division leader = follower.holdEntries();
+
+            await().until(() -> !send(leader, writeRequestType(), "waits").isDone() && follower.heartbeats.get() > 100);
+        }
+    }
+
+    @Test
+    void sendsNoEarlyHeartbeatWithTroupesTransport() throws Exception {
+        ratis.use(new QuietGrpc());
+        try (SlowFollower follower = new SlowFollower()) {
+            Division leader = follower.holdEntries();
+            List<CompletableFuture<RaftClientReply>> writes = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                writes.add(send(leader, writeRequestType(), "waits"));
+            }
+            await().until(() -> leader.getRaftLog().getFlushIndex() >= writes.size());
+            follower.released.complete(null);
+
+            assertThat(writes).allMatch(write -> write.join().isSuccess());
+            assertThat(follower.heartbeats).hasValue(0);
+        }
+    }
+
+    /** Counts its heartbeats while it does not store entries. None is due within a test. */
+    private final class SlowFollower implements AutoCloseable {
+        private static final String HOOK = "RaftServerImpl.appendEntries";
+
+        final AtomicInteger heartbeats = new AtomicInteger();
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        /** Returns the leader. */
+        Division holdEntries() throws IOException {
+            ratis.start(NEVER, NEVER, b, a);
+            Division leader = lead(NEVER, a, b);
+            CodeInjectionForTesting.put(HOOK, (_, _, arguments) -> {
+                if (((AppendEntriesRequestProto) arguments[1]).getEntriesCount() == 0) {
+                    heartbeats.incrementAndGet();
+                } else {
+                    released.join();
+                }
+                return true;
+            });
+            return leader;
+        }
+
+        @Override
+        public void close() {
+            CodeInjectionForTesting.remove(HOOK);
+            released.complete(null);
+        }
     }
 
     @Test

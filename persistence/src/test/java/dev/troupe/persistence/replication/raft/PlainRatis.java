@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -17,6 +18,8 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -37,6 +40,7 @@ final class PlainRatis implements AutoCloseable {
 
     private final Path directory;
     private final List<RaftServer> servers = new ArrayList<>();
+    private RpcType transport = SupportedRpcType.GRPC;
 
     PlainRatis(Path directory) {
         this.directory = directory;
@@ -53,10 +57,17 @@ final class PlainRatis implements AutoCloseable {
         return RaftPeer.newBuilder(peer).setStartupRole(RaftPeerRole.LISTENER).build();
     }
 
+    /** For the servers that start from now on. */
+    void use(RpcType other) {
+        transport = other;
+    }
+
     /** Starts the first of the members, with the log that it has had. The timeouts of elections are in milliseconds. */
     RaftServer.Division start(int firstTimeout, int laterTimeout, RaftPeer... members) throws IOException {
         RaftPeer own = members[0];
         RaftProperties properties = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(properties, transport);
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 1);
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
         GrpcConfigKeys.Server.setPort(
                 properties, NetUtils.createSocketAddr(own.getAddress()).getPort());

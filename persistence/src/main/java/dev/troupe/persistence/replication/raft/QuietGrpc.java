@@ -1,0 +1,51 @@
+package dev.troupe.persistence.replication.raft;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gRPC transport of Ratis, with a leader that sends a heartbeat only when one is due.
+ *
+ * <p>While entries are under way, Ratis follows each reply with another heartbeat. These confirm no commit, and they take all the
+ * processor time of a follower that is slow already, so that it may never catch up.
+ */
+public final class QuietGrpc implements RpcType {
+    /** Ratis creates the transport from this name. */
+    @Override
+    public String name() {
+        return QuietGrpc.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new GrpcFactory(parameters) {
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+                return new Appender(server, state, follower);
+            }
+        };
+    }
+
+    private static final class Appender extends GrpcLogAppender {
+        Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            super(server, state, follower);
+        }
+
+        @Override
+        public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+                throws RaftLogIOException {
+            boolean early = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
+            return early ? null : super.newAppendEntriesRequest(callId, heartbeat);
+        }
+    }
+}
