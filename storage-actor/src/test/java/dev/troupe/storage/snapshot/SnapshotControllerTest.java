@@ -1,5 +1,6 @@
 package dev.troupe.storage.snapshot;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,6 +20,10 @@ import dev.troupe.storage.snapshot.plan.StorageObjects;
 import dev.troupe.storage.snapshot.plan.StorageStep;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +164,37 @@ class SnapshotControllerTest {
     }
 
     @Test
+    void anInstalledCopyIsNotDiscardedIfItsClaimIsBoundDuringTheDecision() {
+        ResourceKey clone =
+                cluster.claim("clone", "n2", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
+        ResourceKey copy = cluster.awaitOrder();
+        Map<ResourceKey, StoredObject> before = Stream.of(clone, ResourceKey.clusterScoped(Resources.NODES, "n2"))
+                .collect(toMap(key -> key, cluster.objects::existing));
+        StoredObject installed =
+                cluster.objects.edit(copy, tree -> tree.putObject("status").put("phase", "Installed"));
+        cluster.awaitField(clone, "/status/phase", "Bound");
+
+        for (int earlyReads = 0; earlyReads <= 3; earlyReads++) {
+            AtomicInteger left = new AtomicInteger(earlyReads);
+            StorageObjects objects = new StorageObjects() {
+                @Override
+                public Optional<StoredObject> find(ResourceKey key) {
+                    return left.getAndDecrement() > 0
+                            ? Optional.ofNullable(before.get(key))
+                            : cluster.objects.find(key);
+                }
+
+                @Override
+                public List<StoredObject> list(String resource, String namespace) {
+                    return cluster.objects.committed(resource);
+                }
+            };
+            assertThat(CopySteps.next(installed, objects, cluster.clock.instant()))
+                    .isIn(StorageStep.NOTHING, new StorageStep.Delete(installed));
+        }
+    }
+
+    @Test
     void aCopyThatIsReadIsNotDiscarded() {
         Taken taken = take();
         ResourceKey reader = cluster.create(
@@ -212,7 +248,10 @@ class SnapshotControllerTest {
         JsonNode spec = cluster.objects.existing(key).view().path("spec");
         cluster.objects.delete(key);
         cluster.clock.advance(Duration.ofMinutes(1));
-        cluster.awaitGone(key);
+        await().until(() -> {
+            cluster.clock.advance(Duration.ofSeconds(1)); // the controller's timer may have been set after the jump
+            return cluster.objects.find(key).isEmpty();
+        });
         cluster.create(Resources.CUSTOM_RESOURCE_DEFINITIONS, """
                 {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, spec: %s,
                  metadata: {name: %s, annotations: {api-approved.kubernetes.io: unapproved}}}""".formatted(spec, key.name()));

@@ -77,9 +77,6 @@ public final class CopySteps {
     }
 
     private static StorageStep ofNewVolume(StoredObject object, VolumeCopy copy, StorageObjects objects) {
-        if (objects.find(Resources.PERSISTENT_VOLUMES, copy.volume()).isPresent()) {
-            return copy.phase() == VolumeCopy.Phase.INSTALLED ? new StorageStep.Delete(object) : discard(object);
-        }
         String[] name = copy.claim().split("/", 2);
         boolean isAwaited = objects.find(Resources.NODES, copy.node()).isPresent()
                 && objects.find(Resources.PERSISTENT_VOLUME_CLAIMS, name[0], name[name.length - 1])
@@ -87,6 +84,10 @@ public final class CopySteps {
                                 && !claim.header().terminating()
                                 && Claim.of(claim).volumeName().isEmpty())
                         .isPresent();
+        // After the claim: the binder may work meanwhile, and it creates the volume before it names it in the claim.
+        if (objects.find(Resources.PERSISTENT_VOLUMES, copy.volume()).isPresent()) {
+            return copy.phase() == VolumeCopy.Phase.INSTALLED ? new StorageStep.Delete(object) : discard(object);
+        }
         return isAwaited ? StorageStep.NOTHING : discard(object);
     }
 
