@@ -132,15 +132,15 @@ while :; do
     held=true
     wait_ms=$((left_ms < 1000 ? left_ms : 1000))
   else
+    ! $held || echo "watchdog: the lease of this node has expired"
+    stop_due_pods # first, because the programs below can take longer than the other nodes wait
     if $held; then
-      echo "watchdog: the lease of this node has expired"
       [ "$address" = - ] || withdraw
       # The addresses of load balancers, which other nodes have already taken over.
       ip addr flush dev lo label lo:troupe 2>/dev/null
       ip -o -6 addr show | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
     fi
     held=false
-    stop_due_pods
     if $listed; then wait_ms=200; else wait_ms=1000; fi
   fi
   printf -v seconds '%d.%03d' $((wait_ms / 1000)) $((wait_ms % 1000))

@@ -56,7 +56,7 @@ class ITWatchdog {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
-        await().untilAsserted(() -> {
+        await().ignoreExceptions().untilAsserted(() -> {
             try (var groups = Files.walk(top)) {
                 for (Path each : groups.filter(Files::isDirectory)
                         .sorted(Comparator.reverseOrder())
@@ -68,8 +68,9 @@ class ITWatchdog {
     }
 
     private Process start(List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder program = new ProcessBuilder(command);
+        program.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        Process process = program.redirectErrorStream(true)
                 .redirectOutput(folder.resolve("said-" + processes.size()).toFile())
                 .start();
         processes.add(process);
@@ -94,7 +95,7 @@ class ITWatchdog {
     private void renew() throws IOException {
         String uptime = Files.readString(Path.of("/proc/uptime"));
         long now = Math.round(Double.parseDouble(uptime.substring(0, uptime.indexOf(' '))) * 1000);
-        Files.writeString(state.resolve("lease.pipe"), now + LEASE_MILLIS + "\n", StandardOpenOption.WRITE);
+        Files.writeString(state.resolve("lease.pipe"), " " + (now + LEASE_MILLIS) + "\n", StandardOpenOption.WRITE);
     }
 
     @Test
@@ -103,8 +104,8 @@ class ITWatchdog {
         watch("sleep 1000");
         long last = 0;
         for (int i = 0; i < 4; i++) {
-            renew();
             last = System.nanoTime();
+            renew();
             assertThat(pod.waitFor(LEASE_MILLIS / 3, TimeUnit.MILLISECONDS))
                     .as("while the lease is renewed")
                     .isFalse();
@@ -112,6 +113,15 @@ class ITWatchdog {
         assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
         long lived = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last);
         assertThat(lived).isGreaterThanOrEqualTo(LEASE_MILLIS - 100).isLessThan(LEASE_MILLIS + 3000);
+    }
+
+    @Test
+    void stopsExclusivePodsWhileTheRemovalOfAddressesHangs() throws Exception {
+        Path ip = Files.writeString(folder.resolve("ip"), "#!/bin/sh\nexec sleep 1000\n");
+        assertThat(ip.toFile().setExecutable(true)).isTrue();
+        renewInState();
+        watch("sleep 1000");
+        assertThat(pod.waitFor(20, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
