@@ -1,5 +1,7 @@
 package dev.troupe.persistence.replication.raft;
 
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -11,6 +13,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +40,15 @@ public final class QuietGrpc implements RpcType {
     }
 
     private static final class Appender extends GrpcLogAppender {
+        private final AwaitForSignal signal = new KeptSignal();
+
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
+        }
+
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
         }
 
         @Override
@@ -46,6 +56,32 @@ public final class QuietGrpc implements RpcType {
                 throws RaftLogIOException {
             boolean early = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
             return early ? null : super.newAppendEntriesRequest(callId, heartbeat);
+        }
+    }
+
+    /** Ratis loses a signal that comes just before the wait. The follower would then get nothing until a heartbeat is due. */
+    static final class KeptSignal extends AwaitForSignal {
+        private final Semaphore signals = new Semaphore(0);
+
+        KeptSignal() {
+            super("appender");
+        }
+
+        @Override
+        public void signal() {
+            signals.release();
+        }
+
+        @Override
+        public void await() throws InterruptedException {
+            signals.acquire();
+            signals.drainPermits();
+        }
+
+        @Override
+        public boolean await(long time, TimeUnit unit) throws InterruptedException {
+            boolean came = signals.tryAcquire(time, unit);
+            return signals.drainPermits() > 0 || came;
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -35,6 +36,7 @@ import org.apache.ratis.protocol.exceptions.ChecksumException;
 import org.apache.ratis.server.RaftServer.Division;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.ProtoUtils;
@@ -97,7 +99,7 @@ class ITRatisFaults {
     @Test
     void floodsAFollowerThatIsBehindWithHeartbeats() throws Exception {
         try (SlowFollower follower = new SlowFollower()) {
-            Division leader = follower.holdEntries();
+            Division leader = follower.holdEntries(20_000);
 
             await().until(() -> !send(leader, writeRequestType(), "waits").isDone() && follower.heartbeats.get() > 100);
         }
@@ -107,7 +109,7 @@ class ITRatisFaults {
     void sendsNoEarlyHeartbeatWithTroupesTransport() throws Exception {
         ratis.use(new QuietGrpc());
         try (SlowFollower follower = new SlowFollower()) {
-            Division leader = follower.holdEntries();
+            Division leader = follower.holdEntries(NEVER);
             List<CompletableFuture<RaftClientReply>> writes = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 writes.add(send(leader, writeRequestType(), "waits"));
@@ -115,27 +117,40 @@ class ITRatisFaults {
             await().until(() -> leader.getRaftLog().getFlushIndex() >= writes.size());
             follower.released.complete(null);
 
-            assertThat(writes).allMatch(write -> write.join().isSuccess());
+            for (CompletableFuture<RaftClientReply> write : writes) {
+                assertThat(write.get().isSuccess()).isTrue();
+            }
             assertThat(follower.heartbeats).hasValue(0);
         }
     }
 
-    /** Counts its heartbeats while it does not store entries. None is due within a test. */
+    @Test
+    void losesASignalThatComesBeforeTheWait() throws Exception {
+        AwaitForSignal plain = new AwaitForSignal("plain");
+        AwaitForSignal kept = new QuietGrpc.KeptSignal();
+        Stream.of(plain, kept, kept).forEach(AwaitForSignal::signal);
+
+        assertThat(plain.await(1, TimeUnit.MILLISECONDS)).isFalse();
+        assertThat(kept.await(1, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(kept.await(1, TimeUnit.MILLISECONDS)).as("once for both").isFalse();
+    }
+
+    /** Counts its heartbeats while it does not store entries. */
     private final class SlowFollower implements AutoCloseable {
         private static final String HOOK = "RaftServerImpl.appendEntries";
 
         final AtomicInteger heartbeats = new AtomicInteger();
         final CompletableFuture<Void> released = new CompletableFuture<>();
 
-        /** Returns the leader. */
-        Division holdEntries() throws IOException {
+        /** Returns the leader, whose heartbeats are due after half of this election timeout. */
+        Division holdEntries(int timeout) throws IOException {
             ratis.start(NEVER, NEVER, b, a);
-            Division leader = lead(NEVER, a, b);
+            Division leader = lead(timeout, a, b);
             CodeInjectionForTesting.put(HOOK, (_, _, arguments) -> {
-                if (((AppendEntriesRequestProto) arguments[1]).getEntriesCount() == 0) {
-                    heartbeats.incrementAndGet();
-                } else {
+                if (((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0) {
                     released.join();
+                } else if (!released.isDone()) {
+                    heartbeats.incrementAndGet();
                 }
                 return true;
             });
