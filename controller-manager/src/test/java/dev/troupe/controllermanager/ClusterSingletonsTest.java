@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterSingletonsTest {
     private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
-            pekko.actor { provider = cluster, testkit.typed.system-shutdown-default = 1m }
+            pekko.actor.provider = cluster
             pekko.cluster { roles = [control], jmx.enabled = off }
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
             pekko.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }

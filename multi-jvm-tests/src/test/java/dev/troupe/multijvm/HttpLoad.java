@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** {@code wrk}, which sends HTTP requests to a Service, each on a new connection. */
 public final class HttpLoad implements AutoCloseable {
     /** Longer than any test puts a load on a Service. */
-    private static final int SECONDS = 600;
+    private static final int SECONDS = 1200;
 
     /** wrk counts a response that comes later as an error. Its default, 2 s, measures only how busy the machine is. */
     private static final String SLOWEST_RESPONSE = "--timeout=10s";

@@ -38,6 +38,11 @@ public final class SeveralNodes {
         });
     }
 
+    /** Reads the resourceVersion of an object or a list in the same way. */
+    public static long revision(Api api, String path) {
+        return read(api, path).at("/metadata/resourceVersion").asLong();
+    }
+
     /** Creates an object in the same way; an attempt without an answer may have stored it. */
     public static void create(Api api, String collection, String object) {
         awaitTrue(

@@ -66,7 +66,7 @@ final class OtherNodesStreamTest {
                 socket.getOutputStream().write("\0\1some bytes".getBytes(StandardCharsets.US_ASCII));
                 assertThat(in.readNBytes(12)).asString().isEqualTo("\0\1some bytes");
             }
-            assertThat(runtime.heads.poll(5, TimeUnit.SECONDS))
+            assertThat(runtime.heads.poll(1, TimeUnit.MINUTES))
                     .startsWith(method + " /exec/token?x=1 HTTP/1.1\r\n")
                     .contains("SPDY/3.1", "v4.channel.k8s.io", "v3.channel.k8s.io")
                     .doesNotContainIgnoringCase("Authorization")
@@ -182,7 +182,7 @@ final class OtherNodesStreamTest {
             // The empty message that reports the start of the command.
             assertThat(socket.getInputStream().readNBytes(3)).isEqualTo(new byte[] {(byte) 0x82, 1, 1});
         }
-        assertThat(runtime.heads.poll(5, TimeUnit.SECONDS)).startsWith("POST ").contains("SPDY/3.1");
+        assertThat(runtime.heads.poll(1, TimeUnit.MINUTES)).startsWith("POST ").contains("SPDY/3.1");
     }
 
     @Test

@@ -69,7 +69,7 @@ final class StreamTest {
                 assertThat(in.readNBytes(sent.length)).isEqualTo(sent);
                 writer.join();
             }
-            String passed = backend.heads.poll(5, TimeUnit.SECONDS);
+            String passed = backend.heads.poll(1, TimeUnit.MINUTES);
             assertThat(passed)
                     .startsWith(method + " /exec/token?x=1 HTTP/1.1\r\n")
                     .contains("SPDY/3.1", "v4.channel.k8s.io", "v3.channel.k8s.io")

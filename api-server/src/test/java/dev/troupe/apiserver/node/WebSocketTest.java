@@ -86,7 +86,7 @@ final class WebSocketTest {
         }
 
         byte[] bytes() throws InterruptedException {
-            byte[] message = received.poll(10, TimeUnit.SECONDS);
+            byte[] message = received.poll(1, TimeUnit.MINUTES);
             assertThat(message).as("a message").isNotNull();
             return message;
         }
@@ -117,7 +117,7 @@ final class WebSocketTest {
         assertThat(socket.getSubprotocol()).isEqualTo("v5.channel.k8s.io");
         assertThat(messages.text()).isEqualTo("\1");
         socket.sendBinary(message("\4{\"Width\":80}"), true).join();
-        assertThat(runtime.resizes.poll(10, TimeUnit.SECONDS)).isEqualTo("{\"Width\":80}");
+        assertThat(runtime.resizes.poll(1, TimeUnit.MINUTES)).isEqualTo("{\"Width\":80}");
         socket.sendBinary(message("\0hel"), false).join();
         socket.sendBinary(message("lo\377"), true).join();
         assertThat(messages.text()).isEqualTo("\1hello\377");

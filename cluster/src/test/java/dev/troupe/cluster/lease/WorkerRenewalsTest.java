@@ -66,7 +66,6 @@ class WorkerRenewalsTest {
                     "pekko.cluster.jmx.enabled", "off",
                     "pekko.cluster.roles", List.of("control", "name-c", role),
                     "pekko.coordinated-shutdown.run-by-actor-system-terminate", "off",
-                    "pekko.actor.testkit.typed.system-shutdown-default", "60s",
                     "pekko.remote.artery.canonical.hostname", "127.0.0.1",
                     "pekko.remote.artery.canonical.port", 0)));
             Cluster cluster = Cluster.get(kit.system());

@@ -60,12 +60,12 @@ class ITHighAvailability {
         local = new LocalCluster(ClusterDirectory.of(cluster.directory()), System.err::println);
         api = Api.of(cluster.kubeconfig(), Duration.ofSeconds(15));
         for (String node : NODES) {
-            api.post(PODS, """
+            SeveralNodes.create(api, PODS, """
                     {"metadata":{"name":"on-%1$s"},"spec":{"nodeName":"%1$s","terminationGracePeriodSeconds":0,
                      "containers":[{"name":"c","image":"busybox:1.37","command":["sleep","3600"]}]}}""".formatted(node));
         }
         NODES.forEach(node -> awaitTrue("a pod runs on " + node, () -> Conditions.isTrue(pod(node), "Ready")));
-        api.post(MAPS, "{\"metadata\":{\"name\":\"register\"},\"data\":{\"value\":\"old\"}}");
+        SeveralNodes.create(api, MAPS, "{\"metadata\":{\"name\":\"register\"},\"data\":{\"value\":\"old\"}}");
     }
 
     private Api at(String node) {
@@ -73,7 +73,7 @@ class ITHighAvailability {
     }
 
     private JsonNode pod(String node) {
-        return api.get(PODS + "/on-" + node).json();
+        return SeveralNodes.read(api, PODS + "/on-" + node);
     }
 
     private JournalMembers members(String node) {
@@ -143,7 +143,9 @@ class ITHighAvailability {
                 .isIn(503, 504);
         NODES.forEach(node -> local.host(node).hear());
         awaitWhole();
-        assertThat(at(deposed).get(MAPS + "/register").json().at("/data/value").asText())
+        assertThat(SeveralNodes.read(at(deposed), MAPS + "/register")
+                        .at("/data/value")
+                        .asText())
                 .isEqualTo("new");
         assertThat(pod(deposed).at("/status/containerStatuses/0/restartCount").asInt(-1))
                 .isZero();
@@ -197,7 +199,7 @@ class ITHighAvailability {
         Api.Answer refused = at("node-1").delete("/api/v1/nodes/node-3");
         assertThat(refused.code()).isEqualTo(403);
         assertThat(refused.body()).contains("would be no majority");
-        assertThat(Conditions.find(at("node-1").get(PODS + "/on-node-2").json(), "Ready"))
+        assertThat(Conditions.find(SeveralNodes.read(at("node-1"), PODS + "/on-node-2"), "Ready"))
                 .isEqualTo(before);
     }
 
@@ -251,8 +253,7 @@ class ITHighAvailability {
         List<String> running =
                 NODES.stream().filter(node -> cluster.node(node).isRunning()).toList();
         String survivor = running.getLast();
-        long revision =
-                at(survivor).get(MAPS).json().at("/metadata/resourceVersion").asLong();
+        long revision = SeveralNodes.revision(at(survivor), MAPS);
         assertThat(troupe.attempt("recover", survivor).err()).contains(running.getFirst() + " runs; stop it first");
         cluster.node(running.getFirst()).kill();
         cluster.node(survivor).crash();
@@ -264,7 +265,7 @@ class ITHighAvailability {
         cluster.up();
 
         awaitWhole();
-        assertThat(api.get(MAPS + "/register").json().at("/data/value").asText())
+        assertThat(SeveralNodes.read(api, MAPS + "/register").at("/data/value").asText())
                 .isEqualTo("two members");
         assertThat(api.get(MAPS + "?watch=true&timeoutSeconds=5&resourceVersion=" + revision)
                         .body())

@@ -144,9 +144,7 @@ class ITNodeFailures {
     @Order(3)
     void theAddressAndThePodsOfAKilledNodeMove() throws IOException {
         String holder = holder();
-        long from = SeveralNodes.read(api, CONFIG_MAPS)
-                .at("/metadata/resourceVersion")
-                .asLong();
+        long from = SeveralNodes.revision(api, CONFIG_MAPS);
         Writers writers = Writers.start(api, CONFIG_MAPS, "moved");
         try (writers) {
             awaitTrue("writes", () -> writers.acknowledged().size() > 100);

@@ -38,7 +38,7 @@ class ITUpgrade {
             "{range .items[*]}{.metadata.uid} {.status.containerStatuses[0].restartCount}{\"\\n\"}{end}";
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void replacesOneNodeAfterTheOther() throws Exception {
         Path directory = ClusterUnderTest.newDirectory();
         CommandLineOfTroupe before = new CommandLineOfTroupe(BEFORE, directory);

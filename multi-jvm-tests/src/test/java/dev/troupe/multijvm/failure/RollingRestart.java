@@ -2,7 +2,6 @@ package dev.troupe.multijvm.failure;
 
 import static dev.troupe.multijvm.SeveralNodes.TIMEOUT;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
-import static dev.troupe.multijvm.SeveralNodes.awaitValue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.client.chaos.load.ConfigMaps;
@@ -25,10 +24,7 @@ record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
 
     /** @param prefix of the names of the objects that are written */
     void run(String prefix, int rolls) throws Exception {
-        long from = awaitValue("the API answers", () -> api.get(CONFIG_MAPS))
-                .json()
-                .at("/metadata/resourceVersion")
-                .asLong();
+        long from = SeveralNodes.revision(api, CONFIG_MAPS);
         Writers writers = Writers.start(api, CONFIG_MAPS, prefix);
         WatchClient follower = WatchClient.start(prefix, cluster.connect(), new ConfigMaps("default"), from);
         try (follower;
@@ -38,9 +34,8 @@ record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
                 report(prefix, writers);
             }
             writers.close();
-            Api.Answer last = api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"last-" + prefix + "\"}}");
-            assertThat(follower.await(
-                            last.json().at("/metadata/resourceVersion").asLong(), TIMEOUT.toMillis()))
+            SeveralNodes.create(api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"last-" + prefix + "\"}}");
+            assertThat(follower.await(SeveralNodes.revision(api, CONFIG_MAPS + "/last-" + prefix), TIMEOUT.toMillis()))
                     .isTrue();
         }
         report(prefix, writers);

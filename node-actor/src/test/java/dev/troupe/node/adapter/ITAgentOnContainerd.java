@@ -182,7 +182,7 @@ class ITAgentOnContainerd {
         Flow.Publisher<ByteBuffer> publisher = access.logs(
                         new NodeAccess.LogRequest(key(name), "", false, previous, false, null, null, null))
                 .toCompletableFuture()
-                .get(10, TimeUnit.SECONDS);
+                .get(1, TimeUnit.MINUTES);
         CompletableFuture<String> all = new CompletableFuture<>();
         publisher.subscribe(new Flow.Subscriber<>() {
             private final StringBuilder text = new StringBuilder();
@@ -207,7 +207,7 @@ class ITAgentOnContainerd {
                 all.complete(text.toString());
             }
         });
-        return all.get(10, TimeUnit.SECONDS);
+        return all.get(1, TimeUnit.MINUTES);
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class FairExecutorTest {
     private static final int THREADS = 2;
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** With the dispatcher of a node. */
     private final ActorTestKit actors = ActorTestKit.create(

@@ -157,6 +157,7 @@ class KeptVolumesTest {
         await().untilAsserted(() ->
                 assertThat(KeptVolume.of(volume()).orElseThrow().until()).isEqualTo(ManualClock.START.plusSeconds(1)));
         clock.advance(Duration.ofSeconds(1));
+        binder.tell(new ReconcileLoop.Requested(volume)); // its timer may have been set after the jump
         awaitTheVolumesEnd();
     }
 

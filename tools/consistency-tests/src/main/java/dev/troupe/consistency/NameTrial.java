@@ -75,7 +75,7 @@ final class NameTrial {
                 violations.addAll(checkLists());
                 verify(connection, patience).ifPresent(violations::add);
             }
-            connection.send("DELETE", NAMESPACES + '/' + objects.namespace());
+            connection.delete(NAMESPACES + '/' + objects.namespace());
         }
         return violations;
     }
@@ -120,7 +120,7 @@ final class NameTrial {
 
     /** The response has a line for each difference, and one with their number. */
     private static Optional<Violation> verify(Connection connection, Duration patience) throws InterruptedException {
-        Optional<Reply> reply = repeat(() -> connection.send("GET", "/troupe/verify"), patience);
+        Optional<Reply> reply = repeat(() -> connection.get("/troupe/verify", patience), patience);
         boolean whole = reply.filter(Reply::isDone)
                 .filter(done -> done.body().lines().count() == 1)
                 .filter(done -> done.json().path("differences").asInt(-1) == 0)

@@ -107,7 +107,7 @@ final class TestNamespace {
     /** Starts the deletion of the namespace with all its content. */
     void remove() throws InterruptedException {
         try (Connection connection = cluster.connect(0)) {
-            connection.send("DELETE", NAMESPACES + '/' + objects.namespace());
+            connection.delete(NAMESPACES + '/' + objects.namespace());
         }
     }
 }

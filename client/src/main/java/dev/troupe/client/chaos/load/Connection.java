@@ -106,6 +106,11 @@ public final class Connection implements AutoCloseable {
         return send(request(method, path).body(contentType, body));
     }
 
+    /** As {@link #send(String, String)}, for an answer that takes long. */
+    public Optional<Reply> get(String path, Duration timeout) throws InterruptedException {
+        return send(request("GET", path).timeout(timeout));
+    }
+
     private RestRequest request(String method, String path) {
         return client.at(server()).request(method, path);
     }

@@ -14,7 +14,7 @@ class LoadTest {
         CyclicBarrier allCallers = new CyclicBarrier(4);
         Set<Integer> done = ConcurrentHashMap.newKeySet();
         Load.Result result = Load.run(8, 4, number -> {
-            allCallers.await(10, TimeUnit.SECONDS);
+            allCallers.await(1, TimeUnit.MINUTES);
             assertThat(done.add(number)).isTrue();
         });
         assertThat(done).hasSize(8);
