@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * For any request, the response arrives soon and is not a server error, and nothing fails internally. Set
- * {@code -Dtroupe.random.seed} for other requests and {@code -Dtroupe.random.seconds} for a longer one.
+ * {@code -Dtroupe.random.seed} for other requests and {@code -Dtroupe.random.requests} for more of them.
  */
 @ExtendWith(ClusterExtension.class)
 @Isolated("it makes nodes and namespaces")
@@ -48,7 +49,7 @@ class ITRandomRequests {
     private static final List<String> BUILT_IN = List.of("default", "kube-root-ca.crt");
 
     private static final long SEED = Long.getLong("troupe.random.seed", 2_822_190_973_079_279_823L);
-    private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("troupe.random.seconds", 20));
+    private static final int REQUESTS = Integer.getInteger("troupe.random.requests", 6000);
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final int CLIENTS = 3;
     private static final int LINES_OF_A_FAULT = 15;
@@ -120,16 +121,12 @@ class ITRandomRequests {
     void everythingIsAnswered() throws Exception {
         System.out.println("ITRandomRequests: -Dtroupe.random.seed=" + SEED);
         long logged = Files.size(cluster.nodeLog());
-        long end = System.nanoTime() + LENGTH.toNanos();
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
             List<Future<?>> running = new ArrayList<>();
             for (int client = 0; client < CLIENTS; client++) {
-                Random random = new Random(SEED + client);
-                running.add(clients.submit(() -> {
-                    while (System.nanoTime() < end) {
-                        request(random);
-                    }
-                }));
+                // What a request draws depends on the live object, so each has a generator of its own.
+                LongStream seeds = new Random(SEED + client).longs(REQUESTS / CLIENTS);
+                running.add(clients.submit(() -> seeds.forEach(seed -> request(new Random(seed)))));
             }
             for (Future<?> client : running) {
                 client.get();
