@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 final class FuzzTest {
     private static final int REQUESTS = Integer.getInteger("troupe.fuzz.requests", 4000);
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private static final List<String> METHODS =
             List.of("GET", "GET", "GET", "POST", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");

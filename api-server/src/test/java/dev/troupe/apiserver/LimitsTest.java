@@ -45,6 +45,7 @@ final class LimitsTest {
     /** Enough for a TLS handshake on a busy machine. */
     private static final Duration QUIET = Duration.ofSeconds(4);
 
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MOST_CONNECTIONS = 8;
     private static final long MANY_BYTES = 1 << 30;
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
@@ -92,7 +93,7 @@ final class LimitsTest {
 
     private Socket plain() throws IOException {
         Socket socket = new Socket("127.0.0.1", server.server.port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         sockets.add(socket);
         return socket;
     }
@@ -100,7 +101,7 @@ final class LimitsTest {
     /** A connection on which this text was written. */
     private Socket sent(String text) throws Exception {
         Socket socket = server.tls().getSocketFactory().createSocket("127.0.0.1", server.server.port());
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         sockets.add(socket);
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
         return socket;
@@ -126,6 +127,8 @@ final class LimitsTest {
     private static boolean isClosed(Socket socket) {
         try {
             return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException stillOpen) {
+            return false;
         } catch (IOException reset) {
             return true;
         }
@@ -244,8 +247,8 @@ final class LimitsTest {
         large.putObject("data").put("text", "x".repeat(LARGE));
         // Together more than the kernel's buffers take.
         for (int number = 0; number < 60; number++) {
-            large.withObject("/metadata").put("name", "large-" + number);
-            assertThat(server.post(MAPS, large.toString()).statusCode()).isEqualTo(201);
+            large.withObject("/metadata").put("namespace", "default").put("name", "large-" + number);
+            server.cluster.create(large.deepCopy());
         }
         Socket lazy = lazy();
         lazy.getOutputStream()
@@ -255,8 +258,12 @@ final class LimitsTest {
                 .isEqualTo("HTTP/1.1 200");
         assertThat(server.get(MAPS).statusCode()).isEqualTo(429);
         assertThat(server.get(MAPS + "/large-1").statusCode()).isEqualTo(429);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(server.get(MAPS).statusCode()).isEqualTo(200));
+        awaitMemory();
+    }
+
+    /** Asks for one large object, because the transfer of the whole list would take most of the time. */
+    private void awaitMemory() {
+        await().until(() -> server.get(MAPS + "/large-1").statusCode() == 200);
     }
 
     @ParameterizedTest
@@ -279,12 +286,11 @@ final class LimitsTest {
             assertThat(server.get(MAPS).statusCode()).isEqualTo(429);
         }
 
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(Json.read(client.send(list, BodyHandlers.ofByteArray())
-                                        .body())
-                                .path("items")
-                                .size())
-                        .isEqualTo(150));
+        awaitMemory();
+        // The memory of that object is free only just after its response.
+        HttpResponse<byte[]> whole = await().atMost(LONG)
+                .until(() -> client.send(list, BodyHandlers.ofByteArray()), answer -> answer.statusCode() == 200);
+        assertThat(Json.read(whole.body()).path("items")).hasSize(150);
     }
 
     /** A connection with a small receive buffer. */

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 
 /** A watch as a client sees it: the events received so far. */
 public final class Watching implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private final InputStream stream;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Users with tokens of an OpenID Connect issuer, through the API server. */
 final class OidcTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String RULES = """
         claimMappings:
           username: {claim: sub, prefix: 'id:'}

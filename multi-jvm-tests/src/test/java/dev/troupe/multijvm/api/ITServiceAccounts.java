@@ -119,10 +119,12 @@ class ITServiceAccounts {
                 };
                 await new k8s.Watch(config).watch(path, {}, seen, console.log);
                 """;
-        CompletableFuture<String> output = CompletableFuture.supplyAsync(() -> workspace
-                .kubectl()
-                .attempt(program, "exec", "-i", "client", "--", "/usr/bin/node", "--input-type=module", "-")
-                .out());
+        CompletableFuture<String> output = CompletableFuture.supplyAsync(
+                () -> workspace
+                        .kubectl()
+                        .attempt(program, "exec", "-i", "client", "--", "/usr/bin/node", "--input-type=module", "-")
+                        .out(),
+                Thread::startVirtualThread); // the HTTP client of other tests needs the common pool
         workspace.kubectl().run("label", "pod", "client", "seen=yes");
         assertThat(output.get(2, TimeUnit.MINUTES)).isEqualTo("listed client\nsecrets 403\nseen yes\n");
     }

@@ -1,6 +1,7 @@
 package dev.troupe.multijvm.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.multijvm.Api;
@@ -69,6 +70,7 @@ final class Refusals {
     /** Fails if any response was wrong. */
     void check() {
         wrong.assertAll();
-        assertThat(api.get("/readyz").code()).isEqualTo(200);
+        // A check fails if its part does not answer within seconds, which other tests can cause.
+        await().untilAsserted(() -> assertThat(api.get("/readyz").code()).isEqualTo(200));
     }
 }

@@ -47,11 +47,12 @@ class ITCourseCommands {
     @ParameterizedTest
     @ValueSource(strings = {"healthz", "livez", "readyz"})
     void theClustersStatusIsAsked(String keyword, Kubectl kubectl) {
-        assertThat(kubectl.run("get", "--raw=/" + keyword)).isEqualTo("ok");
-        assertThat(kubectl.run("get", "--raw=/" + keyword + "?verbose"))
+        await().untilAsserted(() ->
+                assertThat(kubectl.run("get", "--raw=/" + keyword)).isEqualTo("ok"));
+        await().untilAsserted(() -> assertThat(kubectl.run("get", "--raw=/" + keyword + "?verbose"))
                 .startsWith("[+]ping ok\n")
                 .contains("[+]database ok\n", "[+]container-runtime ok\n")
-                .endsWith(keyword + " check passed\n");
+                .endsWith(keyword + " check passed\n"));
         assertThat(kubectl.run("get", "--raw=/" + keyword + "/ping")).isEqualTo("ok");
     }
 

@@ -17,10 +17,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The certificate of the database that a local cluster's nodes share. */
 @OwnCluster
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ITDatabaseCertificate {
     private static final Duration LIFE = Duration.ofDays(365);
 

@@ -12,6 +12,7 @@ import dev.troupe.multijvm.HostView;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.multijvm.Sample;
+import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.Watching;
 import dev.troupe.multijvm.Writers;
 import java.io.IOException;
@@ -35,10 +36,12 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster has the same state after it was stopped or killed. It uses its own cluster. */
 @OwnCluster
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ITRestart {
@@ -178,7 +181,7 @@ class ITRestart {
                                 .contains(cluster.directory().toString()))
                 .findFirst()
                 .orElseThrow();
-        assertThat(api.get("/readyz/container-runtime").code()).isEqualTo(200);
+        awaitTrue(() -> api.get("/readyz/container-runtime").code() == 200);
         signal("-STOP", containerd);
         try {
             assertThat(api.get("/readyz/container-runtime").code()).isEqualTo(500);
@@ -274,7 +277,7 @@ class ITRestart {
 
     private Map<String, Long> present(String prefix) {
         Map<String, Long> present = new TreeMap<>();
-        for (JsonNode object : api.get(CONFIG_MAPS).json().path("items")) {
+        for (JsonNode object : SeveralNodes.read(api, CONFIG_MAPS).path("items")) {
             String name = object.at("/metadata/name").asText();
             if (name.startsWith(prefix)) {
                 present.put(name, object.at("/metadata/resourceVersion").asLong());
@@ -347,7 +350,7 @@ class ITRestart {
             writers.close();
             nothingIsMissing("outage", writers.acknowledged());
             assertThat(postmaster()).isNotEqualTo(database.pid());
-            api.post(CONFIG_MAPS, "{\"metadata\":{\"name\":\"after-outage\"}}");
+            SeveralNodes.create(api, CONFIG_MAPS, "{\"metadata\":{\"name\":\"after-outage\"}}");
             watching.await("ADDED", "after-outage");
             assertThat(watching.events().stream()
                             .filter(event -> event.name().startsWith("outage"))

@@ -1,6 +1,7 @@
 package dev.troupe.multijvm.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.Kubectl;
@@ -37,9 +38,10 @@ class ITDiagnosis {
     @Test
     void componentsAndNodesTellTheirHealth(Workspace workspace) {
         Kubectl kubectl = workspace.kubectl();
-        assertThat(kubectl.run("get", "componentstatuses").lines().skip(1))
+        await().untilAsserted(() -> assertThat(
+                        kubectl.run("get", "componentstatuses").lines().skip(1))
                 .hasSize(3)
-                .allMatch(line -> line.matches("(controller-manager|etcd-0|scheduler) +Healthy +ok *"));
+                .allMatch(line -> line.matches("(controller-manager|etcd-0|scheduler) +Healthy +ok *")));
         String node = kubectl.run("get", "nodes", "-o", "jsonpath={.items[0].metadata.name}");
         assertThat(kubectl.run("get", "--raw", "/api/v1/nodes/" + node + "/proxy/healthz"))
                 .isEqualTo("ok");

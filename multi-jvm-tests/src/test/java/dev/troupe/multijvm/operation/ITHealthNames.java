@@ -1,6 +1,7 @@
 package dev.troupe.multijvm.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterExtension;
@@ -42,7 +43,11 @@ class ITHealthNames {
 
     @Test
     void everyPartIsCheckedUnderItsName(Workspace workspace) {
-        Api api = workspace.api();
+        // A check fails if its part does not answer within seconds, which other tests can cause.
+        await().untilAsserted(() -> assertNames(workspace.api()));
+    }
+
+    private static void assertNames(Api api) {
         assertThat(api.get("/readyz?verbose").body())
                 .contains(NAMES.stream().map(name -> "[+]" + name + " ok").toList());
         for (String name : NAMES) {

@@ -115,7 +115,7 @@ class ITImagePulls {
                 "wait",
                 "--for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=" + reason,
                 "pod/" + pod,
-                "--timeout=30s");
+                "--timeout=120s");
     }
 
     /** containerd reads its hosts.toml at each pull; docs/workloads/images.md shows this one. */

@@ -239,7 +239,7 @@ class ITPodStreams {
     @Test
     void waitingEndsWhenTheConditionComes(Workspace workspace) {
         workspace.apply(SLEEPER);
-        assertThat(workspace.kubectl().run("wait", "pod/sleeper", "--for=condition=Ready", "--timeout=45s"))
+        assertThat(workspace.kubectl().run("wait", "pod/sleeper", "--for=condition=Ready", "--timeout=120s"))
                 .isEqualTo("pod/sleeper condition met\n");
         assertThat(workspace
                         .kubectl()

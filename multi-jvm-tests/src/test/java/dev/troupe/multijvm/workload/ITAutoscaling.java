@@ -78,7 +78,7 @@ class ITAutoscaling {
                   maxReplicas: 3
                   metrics:
                   - {type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}
-                  behavior: {scaleDown: {stabilizationWindowSeconds: 0}}
+                  behavior: {scaleDown: {stabilizationWindowSeconds: 0, selectPolicy: Disabled}}
                 """);
         awaitTrue(() -> replicas() == 3);
         workspace.awaitEvent(
@@ -88,6 +88,9 @@ class ITAutoscaling {
                 .containsPattern("NAME +REFERENCE +TARGETS +MINPODS +MAXPODS +REPLICAS +AGE\n"
                         + "web +Deployment/web +cpu: \\d+%/50% +1 +3 +[123] ");
         pods().forEach(pod -> kubectl.run("exec", pod, "-c", "main", "--", "touch", "/tmp/idle"));
+        // Not earlier, because the pods' usage also falls when other tests take the processor.
+        kubectl.run(
+                "patch", "hpa", "web", "-p", "{\"spec\":{\"behavior\":{\"scaleDown\":{\"selectPolicy\":\"Max\"}}}}");
         awaitTrue(() -> replicas() == 1);
         workspace.awaitEvent("web", "SuccessfulRescale", "New size: 1; reason: All metrics below target");
         assertThat(kubectl.run("describe", "hpa", "web")).contains("ScalingActive", "ValidMetricFound");

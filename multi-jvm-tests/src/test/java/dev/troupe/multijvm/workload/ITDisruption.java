@@ -92,6 +92,7 @@ class ITDisruption {
         JsonNode pods = kubectl.json("get", "pods", "-l", "app=web").path("items");
         String first = pods.at("/0/metadata/name").asText();
         String second = pods.at("/1/metadata/name").asText();
+        kubectl.run("cordon", node()); // so that the replacement is not ready too soon
         assertThat(evict(first).code()).isEqualTo(201);
         JsonNode target = Conditions.find(workspace.pod(first), "DisruptionTarget");
         assertThat(target.path("reason").asText()).isEqualTo("EvictionByEvictionAPI");
@@ -99,6 +100,7 @@ class ITDisruption {
         assertThat(refused.code()).isEqualTo(429);
         assertThat(refused.message()).isEqualTo("Cannot evict pod as it would violate the pod's disruption budget.");
         assertThat(refused.json().at("/details/causes/0/reason").asText()).isEqualTo("DisruptionBudget");
+        kubectl.run("uncordon", node());
         workspace.awaitTrue(() -> budget().at("/status/disruptionsAllowed").asInt() == 1);
         assertThat(evict(second).code()).as("after the first was replaced").isEqualTo(201);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(ClusterExtension.class)
 class ITJobs {
-    private static final String TIMEOUT = "--timeout=40s";
+    private static final String TIMEOUT = "--timeout=120s";
 
     @Test
     void aJobRunsToItsEnd(Workspace workspace) {

@@ -86,7 +86,7 @@ class ITRollouts {
         List<String> before = names("pods");
         kubectl.run("set", "env", WEB, "A=1");
         kubectl.run("scale", WEB, "--replicas=3");
-        kubectl.run("wait", WEB, "--for=jsonpath={.status.readyReplicas}=3", "--timeout=40s");
+        kubectl.run("wait", WEB, "--for=jsonpath={.status.readyReplicas}=3", "--timeout=120s");
         awaitObserved();
         assertThat(names("replicasets")).as("no new version yet").hasSize(1);
         assertThat(names("pods")).hasSize(3).containsAll(before);

@@ -347,7 +347,8 @@ class ITAgentOnContainerd {
 
     @Test
     void tellsThatMemoryRanOut() {
-        ObjectNode pod = pod("greedy", "tail /dev/zero", ",\"resources\":{\"limits\":{\"memory\":\"16Mi\"}}");
+        // containerd begins to watch a container's memory only after its start.
+        ObjectNode pod = pod("greedy", "sleep 2; tail /dev/zero", ",\"resources\":{\"limits\":{\"memory\":\"16Mi\"}}");
         ((ObjectNode) pod.path("spec")).put("restartPolicy", "Never");
         cluster.create(pod);
         awaitStatus("greedy", s -> s.path("phase").asText().equals("Failed"));

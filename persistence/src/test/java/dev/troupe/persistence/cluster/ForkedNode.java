@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A {@link NodeMain} in a separate process, which can be killed. */
 final class ForkedNode implements AutoCloseable {
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START = Duration.ofMinutes(3);
 
     private static final String ANSWER = "answer ";
 

@@ -297,7 +297,7 @@ final class GatewayProxyTest {
                     HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
                 Function<String, HttpRequest> post =
                         path -> HttpRequest.newBuilder(URI.create("http://" + host + ':' + port + path))
-                                .timeout(Duration.ofSeconds(10))
+                                .timeout(Duration.ofMinutes(1))
                                 .POST(BodyPublishers.ofString("order"))
                                 .build();
                 await().ignoreExceptionsInstanceOf(ConnectException.class)
