@@ -22,6 +22,8 @@ import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.io.ByteArrayInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -37,6 +39,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Two databases apply the same log, with crashes and compactions at different times. */
 class ITApplier {
@@ -83,6 +86,19 @@ class ITApplier {
 
         assertThat(ends.get(0)).as("seed %d", seed).isEqualTo(ends.get(1));
         assertThat(expected).contains(Optional.empty(), Optional.of(Set.of()), Optional.of(Set.of(0)));
+    }
+
+    @Test
+    void itsServerProcessHasThePriorityOfTheLogsThreads(@TempDir Path directory) throws Exception {
+        DatabaseAddress address = TestDatabase.create();
+        try (Database database = new Database(() -> address, Duration.ofSeconds(20), 1);
+                PostgresStore store = (PostgresStore) new NodeDatabase(database, directory).openStore()) {
+            String[] stat = Files.readString(Path.of("/proc/" + store.serverProcess() + "/stat"))
+                    .split(" ", -1);
+
+            assertThat(stat[1]).isEqualTo("(postgres)");
+            assertThat(stat[18]).as("its nice value").isEqualTo("-10");
+        }
     }
 
     @Test
