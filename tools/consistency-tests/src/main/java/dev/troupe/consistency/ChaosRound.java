@@ -96,8 +96,8 @@ final class ChaosRound {
         } finally {
             closeAll(followers);
         }
-        playground.remove();
         if (violations.isEmpty()) {
+            playground.remove();
             say.accept("compaction, and a restart of all nodes");
             violations.addAll(names.restartAndCheck(RECOVERY_TIMEOUT));
         }
