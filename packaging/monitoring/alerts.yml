@@ -201,3 +201,10 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: The certificate {{ $labels.namespace }}/{{ $labels.secret }} cannot be renewed, and expires within a week.
+- name: troupe-rollouts
+  rules:
+  - alert: RolloutFailed
+    expr: time() - max by (namespace, kind, workload, reason) (troupe_rollout_failed_timestamp_seconds) < 3600
+    labels: {severity: warning}
+    annotations:
+      summary: A change of the {{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.workload }} has failed ({{ $labels.reason }}). troupe why shows the evidence.

@@ -562,6 +562,15 @@ roles:
       - read core services
       - read,delete networking.k8s.io ipaddresses
     accounts: [kube-system/service-ip-repair-controller]
+  system:controller:rollout-guard:
+    rules:
+      - read core configmaps,namespaces,nodes,pods
+      - read,create,update,delete core secrets
+      - read apps controllerrevisions,replicasets
+      - read,patch apps daemonsets,deployments,statefulsets
+      - patch apps daemonsets/status,deployments/status,statefulsets/status
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/rollout-guard]
   system:controller:dns-rules-controller:
     rules:
       - create core configmaps

@@ -15,7 +15,9 @@ import dev.troupe.cluster.nodelifecycle.TerminatedPods;
 import dev.troupe.controllermanager.SingletonSpec.Scope;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ControlNodeCipher;
@@ -59,11 +61,13 @@ import dev.troupe.storage.snapshot.SnapshotController;
 import dev.troupe.storage.snapshot.SnapshotScheduleController;
 import dev.troupe.workload.claim.DeviceTaintEviction;
 import dev.troupe.workload.claim.ResourceClaimController;
+import dev.troupe.workload.guard.RolloutGuard;
 import dev.troupe.workload.job.OrphanedJobPods;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -88,7 +92,9 @@ public final class SingletonTable {
             Authorizer authorizer,
             ObjectSharding entities,
             Controller.Context evictions,
-            Supplier<Instant> lastCharge) {}
+            Supplier<Instant> lastCharge,
+            ClusterHistory history,
+            CompletionStage<ResourceMetrics> metrics) {}
 
     private final Config config;
     private final Kinds kinds;
@@ -140,6 +146,8 @@ public final class SingletonTable {
                 row("volume-snapshots", PLANS, SnapshotController::create).since(ClusterFeature.VOLUME_COPIES),
                 row("snapshot-schedules", CLUSTER_ONLY, SnapshotScheduleController::create)
                         .since(ClusterFeature.VOLUME_COPIES),
+                row("rollout-guard", CLUSTER_ONLY, context -> RolloutGuard.create(context, new NodeGuardPorts(node())))
+                        .since(ClusterFeature.ROLLOUT_GUARD),
                 row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
                 row(
                         "controller-activator",

@@ -214,7 +214,9 @@ public record ObjectLayer(
                 access.authorizer(),
                 entities,
                 componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()),
-                lastCharge);
+                lastCharge,
+                persistence.history(),
+                metrics);
         ClusterSingletons started = ClusterSingletons.start(
                 system,
                 SingletonTable.ofNode(config, kinds, node),

@@ -107,6 +107,7 @@ class ControllerRolesTest {
             Map.entry("GatewayProxy", List.of("system:node")),
             Map.entry("ServiceAllocationRepairer", List.of("system:controller:service-ip-repair-controller")),
             Map.entry("ServiceCidrController", List.of("system:controller:service-cidrs-controller")),
+            Map.entry("RolloutGuard", List.of("system:controller:rollout-guard")),
             Map.entry("DnsRulesController", List.of("system:controller:dns-rules-controller")),
             Map.entry("BgpPeerStatusController", List.of("system:controller:bgp-peer-controller")),
             Map.entry("BgpSpeaker", List.of("system:node")),

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -10,6 +11,8 @@ import dev.troupe.kubeletapi.stream.StreamTarget;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.metrics.RecentRequests;
+import dev.troupe.protocol.metrics.RequestCounts;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeAddress;
@@ -25,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,7 +100,7 @@ final class NodeUsages implements ResourceMetrics {
     private CompletableFuture<Optional<NodeUsage>> ask(String node) {
         CompletionStage<NodeUsage> answer;
         try {
-            answer = node.equals(self) ? local.usage() : remote(node);
+            answer = node.equals(self) ? local.usage() : read(node, SUMMARY).thenApply(UsageSummary::read);
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
@@ -114,14 +118,39 @@ final class NodeUsages implements ResourceMetrics {
                 });
     }
 
-    private CompletionStage<NodeUsage> remote(String node) {
+    @Override
+    public CompletionStage<Map<String, Map<String, RequestCounts>>> requests(String namespace, Set<String> nodes) {
+        Map<String, Map<String, RequestCounts>> answers = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(nodes.stream()
+                        .map(node -> CompletableFuture.completedFuture(node)
+                                .thenCompose(_ -> requestsAt(node, namespace))
+                                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                                .thenAccept(counts -> answers.put(node, counts))
+                                .exceptionally(failure -> {
+                                    FAILURES.warn("get the proxy's requests from node", node, failure);
+                                    return null;
+                                }))
+                        .toArray(CompletableFuture[]::new))
+                .thenApply(_ -> Map.copyOf(answers));
+    }
+
+    private CompletionStage<Map<String, RequestCounts>> requestsAt(String node, String namespace) {
+        return node.equals(self)
+                ? CompletableFuture.completedFuture(RecentRequests.OF_NODE.of(namespace))
+                : read(node, '/' + RecentRequests.PATH + "?namespace=" + namespace)
+                        .thenApply(json -> json.propertyStream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey, pod -> Json.as(pod.getValue(), RequestCounts.class))));
+    }
+
+    private CompletionStage<JsonNode> read(String node, String uri) {
         NodeAddress address = feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
                 .map(found -> NodeAddress.of(found.asNode()))
                 .orElseThrow(() -> new IllegalStateException("no such node"));
-        StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), SUMMARY, 0);
+        StreamTarget.Node target = new StreamTarget.Node(node, address.host(), address.port(), uri, 0);
         return endpoints
                 .body(target, TIMEOUT)
-                .map(body -> UsageSummary.read(Json.read(body.getBytes())))
+                .map(body -> Json.read(body.getBytes()))
                 .toCompletionStage();
     }
 }

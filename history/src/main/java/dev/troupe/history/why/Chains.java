@@ -91,9 +91,9 @@ final class Chains {
             case OWNER, NAMESPACE -> search.start(acted.get(), Chains::isDeleted);
             case NODE -> acted.get().entry().exists() ? acted.get() : search.start(acted.get(), Chains::isDeleted);
             case ENDED -> search.start(row, Chains::hasEnded);
-            case SURPLUS, CORRECTS, UNUSED -> acted.get();
+            case SURPLUS, CORRECTS, UNUSED, CONFIG -> acted.get();
             case PREEMPTED, BELONGS, VOLUME -> search.creation(acted.get());
-            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, STOPPED -> null;
+            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, GUARD, STOPPED -> null;
         };
     }
 

@@ -106,7 +106,10 @@ final class Sentences {
     static String actor(JournalEntry row, @Nullable JournalEntry source) {
         String user = row.event().by().user();
         return switch (Origin.of(row)) {
-            case PERSON -> user;
+            case PERSON ->
+                row.event().cause() instanceof Cause cause && Reason.GUARD.is(cause)
+                        ? "the guard of " + cause.note() + ", with the rights of " + user + ','
+                        : user;
             case NODE -> user.startsWith("system:node:") ? user.replace("system:node:", "node ") : "the node";
             case CONTROLLER -> controller(user.replace(UserInfo.CONTROLLER_PREFIX, ""), row, source);
         };
@@ -152,6 +155,8 @@ final class Sentences {
             case PREEMPTED -> " to make room for a pod of higher priority";
             case REBALANCED -> " to spread pods over the nodes";
             case VOLUME -> " to move or restore its volume";
+            case CONFIG -> " to restart its pods";
+            case GUARD -> " to undo a bad change";
             case UNKNOWN, MORE, FEWER, RESIZED, SPEC, WORK, BELONGS, STOPPED -> "";
         };
     }

@@ -73,6 +73,7 @@ final class ProxyExchange {
         Backend backend = passage.backends().get(next);
         next = (next + 1) % passage.backends().size();
         attempt++;
+        passage.tried().accept(backend);
         relay.client(backend)
                 .request(relay.options(backend, passage.method(), passage.uri()))
                 .onComplete(connected -> {

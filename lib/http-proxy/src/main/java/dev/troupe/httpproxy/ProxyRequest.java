@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param body returns, for these headers, what changes the response's body; null to forward it unchanged
  * @param refused answers the client if no backend has; it must not forward the request again
  * @param known whether a new or reused connection leads to the intended server; otherwise nothing is sent on it
+ * @param tried learns each backend to which a connection is attempted; the last one has answered or failed
  */
 public record ProxyRequest(
         HttpMethod method,
@@ -29,7 +30,20 @@ public record ProxyRequest(
         Consumer<MultiMap> answered,
         Function<MultiMap, @Nullable BodyChange> body,
         Consumer<ProxyFailure> refused,
-        Predicate<HttpConnection> known) {
+        Predicate<HttpConnection> known,
+        Consumer<Backend> tried) {
+    /** For a caller that does not care which backend answers. */
+    public ProxyRequest(
+            HttpMethod method,
+            String uri,
+            MultiMap headers,
+            List<Backend> backends,
+            Consumer<MultiMap> answered,
+            Function<MultiMap, @Nullable BodyChange> body,
+            Consumer<ProxyFailure> refused,
+            Predicate<HttpConnection> known) {
+        this(method, uri, headers, backends, answered, body, refused, known, _ -> {});
+    }
 
     /** Accepts any server at the backends' addresses. */
     public ProxyRequest(

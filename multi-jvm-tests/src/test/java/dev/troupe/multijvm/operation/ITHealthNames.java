@@ -33,6 +33,7 @@ class ITHealthNames {
             "load-balancer-controller",
             "service-cidrs",
             "dns-rules",
+            "rollout-guard",
             "resource-claims",
             "device-taint-eviction",
             "ingress-certificates",

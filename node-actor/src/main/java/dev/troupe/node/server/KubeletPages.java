@@ -1,6 +1,7 @@
 package dev.troupe.node.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.HealthMetrics;
 import dev.troupe.httpserver.MetricsAnswer;
@@ -9,6 +10,7 @@ import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.UsageSummary;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.metrics.RecentRequests;
 import dev.troupe.protocol.node.NodeAccess;
 import java.time.InstantSource;
 import java.util.List;
@@ -56,6 +58,11 @@ final class KubeletPages {
             case "runningpods" -> local.runningPods().thenApply(json -> Answer.json(OK, json));
             case NodeUris.LAST_LINES ->
                 local.lastLines(requestContext.query().text("uid")).thenApply(json -> Answer.json(OK, json));
+            case RecentRequests.PATH ->
+                CompletableFuture.supplyAsync(() -> Answer.json(
+                        OK,
+                        Json.toTree(
+                                RecentRequests.OF_NODE.of(requestContext.query().text("namespace")))));
             case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(

@@ -5,6 +5,7 @@ import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
 import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpproxy.ReverseProxy;
+import dev.troupe.protocol.metrics.RecentRequests;
 import dev.troupe.routes.Canary;
 import dev.troupe.routes.Found;
 import dev.troupe.routes.RateLimit;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
 final class RouteExchange {
     private static final Logger LOG = LoggerFactory.getLogger(RouteExchange.class);
 
+    private static final int FIRST_ERROR = 500;
+
     private final RouteEngine engine;
     private final HttpServerRequest request;
     private final Routes routes;
@@ -42,6 +45,7 @@ final class RouteExchange {
     private final long begunNanos = System.nanoTime();
     private @Nullable RouteName route;
     private @Nullable Filtered filtered;
+    private @Nullable Backend backend;
     private int status;
 
     RouteExchange(RouteEngine engine, HttpServerRequest request, Routes routes, ReverseProxy relay) {
@@ -172,7 +176,10 @@ final class RouteExchange {
                 wanted.headers,
                 some,
                 head -> responding(request.response().getStatusCode(), head),
-                failure -> answer(Reply.of(failure)));
+                _ -> null,
+                failure -> answer(Reply.of(failure)),
+                _ -> true,
+                tried -> backend = tried);
         HttpServerRequest front = request;
         if (wanted.mostBytes != Long.MAX_VALUE && !request.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
             front = new LimitedBody(front, wanted.mostBytes, () -> tooLarge(wanted));
@@ -231,6 +238,9 @@ final class RouteExchange {
         }
         if (route != null) {
             engine.metrics().count(route, service(), code, System.nanoTime() - begunNanos);
+        }
+        if (backend != null) {
+            RecentRequests.OF_NODE.count(service(), backend.host(), code >= FIRST_ERROR);
         }
     }
 

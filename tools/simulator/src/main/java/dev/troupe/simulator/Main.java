@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 public final class Main implements Callable<Integer> {
     private static final int MOST_SHOWN = 10;
 
-    @Parameters(paramLabel = "SIMULATOR", description = "cluster, members or volumes.")
+    @Parameters(paramLabel = "SIMULATOR", description = "cluster, members, rollouts or volumes.")
     private String name = "";
 
     @Option(names = "--seconds", description = "How long to try one seed after the other. Default: 60.")

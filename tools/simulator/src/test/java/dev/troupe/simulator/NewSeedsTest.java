@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("all")
 class NewSeedsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"cluster", "members", "volumes"})
+    @ValueSource(strings = {"cluster", "members", "rollouts", "volumes"})
     void keepAllInvariants(String simulator, @TempDir Path folder) throws Exception {
         SimulatorJvm search = SimulatorJvm.run(folder, simulator, "--seconds=120");
 

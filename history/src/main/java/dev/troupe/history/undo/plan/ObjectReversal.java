@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.JsonEquality;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.apply.FormerManagers;
 import dev.troupe.api.patch.MergePatch;
 import java.util.List;
 import java.util.Optional;

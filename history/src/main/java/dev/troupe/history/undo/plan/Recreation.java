@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.api.apply.FormerManagers;
 import java.util.List;
 
 /** What a new object takes over from the deleted one, beyond the declared state. */

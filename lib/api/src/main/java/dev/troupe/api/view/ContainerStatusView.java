@@ -41,6 +41,18 @@ public final class ContainerStatusView {
         return Json.text(terminated(), "message");
     }
 
+    /** Why it has ended, such as {@code OOMKilled}; empty if it has not. */
+    public String terminationReason() {
+        return Json.text(terminated(), "reason");
+    }
+
+    /** This status if the container has ended, and else one with the state of its previous instance. */
+    public ContainerStatusView lastEnd() {
+        return terminated().isMissingNode()
+                ? new ContainerStatusView(Json.object().set("state", tree.path("lastState")))
+                : this;
+    }
+
     private JsonNode terminated() {
         return tree.path("state").path("terminated");
     }

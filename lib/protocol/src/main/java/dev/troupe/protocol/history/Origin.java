@@ -64,6 +64,7 @@ public enum Origin {
             "replication-controller",
             "resource-claim-controller",
             "resourcequota-controller",
+            "rollout-guard",
             "root-ca-cert-publisher",
             "route-controller",
             "selinux-warning-controller",

@@ -64,6 +64,10 @@ public enum Reason {
     UNUSED,
     /** The VolumeOperation in this row moves a volume of the pod, or replaces its content. */
     VOLUME,
+    /** In this very row a ConfigMap or Secret changed, for which the workload asks to be restarted. */
+    CONFIG,
+    /** The guard of the workload in the note undid a change. The row's user is the author of the guard's annotation. */
+    GUARD,
     /** The node's agent stopped containers; the note has a line {@code NAME: why} for each. */
     STOPPED;
 

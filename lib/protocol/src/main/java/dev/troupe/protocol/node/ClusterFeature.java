@@ -40,6 +40,8 @@ public enum ClusterFeature {
     DNS_RULES(4),
     /** The kind RegistryImage, and pulls from the cluster's own registry. */
     REGISTRY(4),
+    /** Guarded rollouts, and restarts for changed ConfigMaps and Secrets. */
+    ROLLOUT_GUARD(4),
     /** Snapshots, moves, standby copies and backups of local volumes. */
     VOLUME_COPIES(4);
 

@@ -21,6 +21,8 @@ record SimulatedContainer(
         int exitCode,
         String reason,
         String message) {
+    /** The exit code that containerd reports after a loss of power. */
+    private static final int LOST = 255;
 
     static SimulatedContainer created(
             String id, String sandboxId, ContainerConfig config, String logPath, Instant now) {
@@ -34,7 +36,7 @@ record SimulatedContainer(
     }
 
     SimulatedContainer exited(int code, Instant now) {
-        String why = code == 0 ? "Completed" : "Error";
+        String why = code == 0 ? "Completed" : code == LOST ? "Unknown" : "Error";
         return new SimulatedContainer(
                 id, sandboxId, config, logPath, ContainerState.EXITED, createdAt, startedAt, now, code, why, "");
     }

@@ -186,11 +186,18 @@ final class WorkerMachine implements Behaviour {
         return world.upTo(Duration.ofSeconds(8), "stop/" + container.labels().get(Labels.POD_UID));
     }
 
-    /** The image {@code task} ends, and sometimes fails. */
+    /** The image {@code task} ends, and sometimes fails. {@code crash} fails after a while, and any image with a bad variable at once. */
     @Override
     public Fate fate(ContainerConfig container) {
         invariants.started(this, container.labels());
         String stream = "fate/" + container.labels().get(Labels.POD_UID);
+        if (container.process().environment().stream()
+                .anyMatch(variable -> variable.value().startsWith("bad-"))) {
+            return new Fate.Exits(world.upTo(Duration.ofSeconds(1), stream), 1);
+        }
+        if (container.imageRef().contains("crash")) {
+            return new Fate.Exits(world.upTo(Duration.ofSeconds(40), stream), 1);
+        }
         return container.imageRef().contains("task")
                 ? new Fate.Exits(
                         world.upTo(Duration.ofSeconds(15), stream),

@@ -124,6 +124,10 @@ final class World implements SimulatedClock, AutoCloseable {
         run.reached(path.text());
     }
 
+    void reached(RolloutPath path) {
+        run.reached(path.text());
+    }
+
     void reached(VolumePath path) {
         run.reached(path.text());
     }

@@ -36,6 +36,13 @@ class ClusterSimulatorTest {
         assertPassed(search);
     }
 
+    @Test
+    void soDoThoseOfRollouts() {
+        Search search = new Search(new RolloutSimulator(), reports::add);
+        LongStream.rangeClosed(1, 12).forEach(search::run);
+        assertPassed(search);
+    }
+
     private void assertPassed(Search search) {
         assertThat(reports).isEmpty();
         assertThat(search.reached())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.workload.daemonset.plan.Placement.Fit;
+import dev.troupe.workload.plan.GuardedTemplate;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,7 @@ public final class DaemonSetStatus {
                 .put("numberMisscheduled", misscheduled)
                 .put("desiredNumberScheduled", desired)
                 .put("numberReady", ready);
-        putUnlessZero(status, "observedGeneration", set.generation());
+        putUnlessZero(status, "observedGeneration", GuardedTemplate.observedGeneration(set.object()));
         putUnlessZero(status, "updatedNumberScheduled", updated);
         putUnlessZero(status, "numberAvailable", available);
         putUnlessZero(status, "numberUnavailable", desired - available);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
+import dev.troupe.workload.plan.GuardedTemplate;
 import dev.troupe.workload.replicaset.plan.ReplicaSetFacts;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,15 @@ public final class DeploymentStatus {
                     "MinimumReplicasUnavailable",
                     "Deployment does not have minimum availability.");
         }
-        if (!deployment.hasDeadline()) {
+        GuardedTemplate guarded = GuardedTemplate.of(deployment.object());
+        if (guarded == GuardedTemplate.WAITING) {
+            status.put("observedGeneration", deployment.generation() - 1);
+        }
+        if (guarded == GuardedTemplate.FAILED) {
+            // Clients know no other reason for a failed rollout.
+            conditions.set(
+                    PROGRESSING, "False", TIMED_OUT, "The rollout has failed; the condition Guarded has the cause.");
+        } else if (!deployment.hasDeadline()) {
             conditions.remove(PROGRESSING);
         } else {
             paused(deployment, conditions);

@@ -3,6 +3,7 @@ package dev.troupe.workload.statefulset.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.workload.plan.GuardedTemplate;
 import dev.troupe.workload.plan.PodSummary;
 import dev.troupe.workload.statefulset.plan.StatefulSetPlan.Revisions;
 import java.time.Duration;
@@ -33,7 +34,7 @@ public final class StatefulSetStatus {
         boolean complete =
                 set.rolling() && updated == set.replicas() && ready == set.replicas() && pods.size() == set.replicas();
         ObjectNode status = Json.object().put("replicas", pods.size()).put("availableReplicas", available);
-        putUnlessZero(status, "observedGeneration", set.generation());
+        putUnlessZero(status, "observedGeneration", GuardedTemplate.observedGeneration(set.object()));
         putUnlessZero(status, "readyReplicas", ready);
         putUnlessZero(status, "currentReplicas", complete ? updated : currents);
         putUnlessZero(status, "updatedReplicas", updated);

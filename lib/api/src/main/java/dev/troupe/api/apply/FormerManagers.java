@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.api.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -31,7 +31,7 @@ public final class FormerManagers {
     }
 
     /** Whether somebody other than the scheduler has written a field of the spec. */
-    static boolean isDeclared(JsonNode object, String field) {
+    public static boolean isDeclared(JsonNode object, String field) {
         return entries(object)
                 .valueStream()
                 .anyMatch(entry -> !entry.has("subresource")

@@ -1,0 +1,346 @@
+package dev.troupe.simulator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.simulator.Run;
+import dev.troupe.workload.guard.RolloutGuard;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What docs/workloads/guarded-rollouts.md promises, through all controllers and agents. */
+@Tag("background")
+class GuardedRolloutTest {
+    private static final ResourceKey WEB = new ResourceKey(Resources.DEPLOYMENTS, "default", "web");
+    private static final ResourceKey CONFIG = new ResourceKey(Resources.CONFIG_MAPS, "default", "app");
+    private static final ResourceKey SECRET = new ResourceKey(Resources.SECRETS, "default", "app");
+    private static final UserInfo BOB = new UserInfo("bob", List.of());
+    private static final String GUARD = "\"troupe.dev/guard\":\"60s\"";
+    private static final String RESTART = "\"troupe.dev/restart-on-change\":\"true\"";
+    private static final String DEPLOYMENT = """
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"default","annotations":{%s}},
+             "spec":{"replicas":3,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},
+             "spec":{"containers":[{"name":"c","image":"%s",
+              "envFrom":[{"configMapRef":{"name":"app"}},{"secretRef":{"name":"app"}}]}]}}}}""";
+
+    private final World world = new World(new Run(1, Set.of(), null));
+    private final SimulatedCluster cluster;
+
+    GuardedRolloutTest(@TempDir Path folder) {
+        cluster = SimulatedCluster.of(world, folder);
+        GuardSurroundings surroundings = new GuardSurroundings(world, cluster);
+        cluster.control().runAlso("rollout-guard", context -> RolloutGuard.create(context, surroundings));
+        cluster.control().run(true);
+        for (String name : List.of("default", "kube-system", "kube-node-lease")) {
+            create("{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\"}}".formatted(name));
+        }
+        create("""
+                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"app","namespace":"default"},"data":{"A":"1","B":"1"}}""");
+        create("""
+                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"app","namespace":"default"},"stringData":{"P":"1"}}""");
+    }
+
+    @AfterEach
+    void end() {
+        world.close();
+    }
+
+    @Test
+    void aGoodChangeShowsAsCompleteOnlyAfterItsWatch() {
+        deploy(GUARD, "server:1");
+        setImage("server:2");
+        pass(40);
+        assertThat(web().at("/status/updatedReplicas").asInt()).isEqualTo(3);
+        assertThat(isObserved()).isFalse();
+
+        pass(40);
+        assertThat(reason()).isEqualTo("Passed");
+        assertThat(isObserved()).isTrue();
+    }
+
+    @Test
+    void anUndoneRolloutShowsAsFailedForTenMinutesAndKeepsTheOwnersOfFields() {
+        deploy(GUARD, "server:1");
+        setImage("errors:2");
+        pass(60);
+
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(message())
+                .matches("The change of the template at .* was undone, because the new pods failed \\d+ of .*");
+        assertThat(isObserved()).isTrue();
+        assertThat(Conditions.find(web(), "Progressing").path("reason").asText())
+                .isEqualTo("ProgressDeadlineExceeded");
+        assertThat(web().findValuesAsText("manager")).contains("kubectl").doesNotContain("troupe-undo");
+        pass(600);
+        assertThat(Conditions.isTrue(web(), "Progressing")).isTrue();
+        assertThat(reason()).isEqualTo("Undone");
+    }
+
+    @Test
+    void helmWaitsInVainButItsRollbackDoesNot() {
+        deploy(GUARD + ",\"meta.helm.sh/release-name\":\"shop\"", "server:1");
+        create("""
+                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"v2","namespace":"default",
+                 "labels":{"owner":"helm","name":"shop","status":"pending-upgrade"}}}""");
+        setImage("errors:2");
+        pass(200);
+        assertThat(reason()).isEqualTo("Undone");
+        assertThat(isObserved()).isFalse();
+
+        patch(
+                new ResourceKey(Resources.SECRETS, "default", "v2"),
+                "{\"metadata\":{\"labels\":{\"status\":\"failed\"}}}");
+        pass(10);
+        assertThat(isObserved()).isTrue();
+        assertThat(Conditions.isTrue(web(), "Progressing")).isTrue();
+    }
+
+    @Test
+    void laterEditsStay() {
+        deploy(GUARD, "server:1");
+        patch(CONFIG, "{\"data\":{\"A\":\"bad-2\"}}");
+        setImage("server:2");
+        pass(14);
+        patch(CONFIG, "{\"data\":{\"B\":\"2\"}}");
+        patch(WEB, "{\"spec\":{\"replicas\":4}}");
+        pass(200);
+
+        assertThat(reason()).isEqualTo("Undone");
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(view(CONFIG).get("data")).isEqualTo(Json.read("{\"A\":\"1\",\"B\":\"2\"}"));
+        assertThat(web().at("/status/readyReplicas").asInt()).isEqualTo(4);
+    }
+
+    @Test
+    void aBadChangeDoesNotTakeAnEarlierOneWithItThatIsRolledOut() {
+        deploy(GUARD, "server:1");
+        setImage("server:2");
+        pass(20);
+        setImage("errors:3");
+        pass(90);
+
+        assertThat(image()).isEqualTo("server:2");
+    }
+
+    @Test
+    void aChangeThatIsAppliedAgainStays() {
+        deploy(GUARD, "server:1");
+        setImage("errors:2");
+        pass(60);
+        setImage("errors:2");
+        pass(300);
+
+        assertThat(image()).isEqualTo("errors:2");
+        assertThat(reason()).isEqualTo("Reapplied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "errors"})
+    void troubleThatTheOldPodsHadTooIsNoReason(String trouble) {
+        deploy(GUARD, trouble + ":1");
+        pass(60);
+        setImage(trouble + ":2");
+        pass(400);
+
+        assertThat(image()).isEqualTo(trouble + ":2");
+        assertThat(reason()).isIn("Passed", "Inconclusive");
+    }
+
+    @Test
+    void aNodeThatLosesItsPowerAgainAndAgainIsNoReason() {
+        deploy(GUARD, "server:1");
+        patch(WEB, "{\"spec\":{\"replicas\":1}}");
+        setImage("server:2");
+        pass(15);
+        for (int i = 0; i < 5; i++) {
+            cluster.workers().forEach(WorkerMachine::cutPower);
+            cluster.workers().forEach(WorkerMachine::startAgent);
+            pass(15);
+        }
+        pass(400);
+
+        assertThat(image()).isEqualTo("server:2");
+    }
+
+    @Test
+    void podsThatCannotStartOrCannotBeCreatedAreAReason() {
+        deploy(GUARD, "server:1");
+        patch(WEB, "{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"no\":\"where\"}}}}}");
+        pass(90);
+        assertThat(message())
+                .contains("was undone, because 1 of 1 new pods did not become ready within 1m0s", "Unschedulable");
+
+        patch(WEB, "{\"spec\":{\"template\":{\"spec\":{\"priorityClassName\":\"missing\"}}}}");
+        pass(90);
+        assertThat(message()).contains("was undone, because no new pod was created");
+    }
+
+    @Test
+    void itHasOnlyTheRightsOfTheAnnotationsAuthorAndWritesAllOrNothing() {
+        deploy("", "server:1");
+        create("""
+                {"apiVersion":"rbac.authorization.k8s.io/v1","kind":"Role","metadata":{"name":"bob","namespace":"default"},
+                 "rules":[{"apiGroups":["apps",""],"resources":["deployments","configmaps"],"verbs":["get","patch"]}]}""");
+        create("""
+                {"apiVersion":"rbac.authorization.k8s.io/v1","kind":"RoleBinding","metadata":{"name":"bob","namespace":"default"},
+                 "roleRef":{"kind":"Role","name":"bob"},"subjects":[{"kind":"User","name":"bob"}]}""");
+        byte[] annotate = Json.write(Json.read("{\"metadata\":{\"annotations\":{" + GUARD + "}}}"));
+        cluster.control()
+                .nodes()
+                .getFirst()
+                .admitted()
+                .write(new WriteRequest.Patch(
+                        WEB,
+                        "",
+                        WriteRequest.PatchType.MERGE,
+                        annotate,
+                        WriteOptions.internal(BOB, "bob", world.instant())));
+        pass(2);
+        setImage("errors:2");
+        pass(60);
+        assertThat(image()).isEqualTo("server:1");
+
+        patch(CONFIG, "{\"data\":{\"A\":\"2\"}}");
+        patch(SECRET, "{\"stringData\":{\"P\":\"bad-2\"}}");
+        setImage("server:3");
+        pass(120);
+        assertThat(reason()).isEqualTo("UndoFailed");
+        assertThat(message()).contains("may not get", "secrets");
+        assertThat(image()).isEqualTo("server:3");
+        assertThat(view(CONFIG).at("/data/A").asText()).isEqualTo("2");
+    }
+
+    @Test
+    void aPrunedConfigMapComesBackWithTheTemplateThatNeedsIt() {
+        deploy(GUARD, "server:1");
+        patch(WEB, "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"c\",\"image\":\"errors:2\"}]}}}}");
+        cluster.users().delete(CONFIG, "Background");
+        pass(90);
+
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(view(CONFIG).at("/data/A").asText()).isEqualTo("1");
+        assertThat(web().at("/status/readyReplicas").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void aValueThatOnlyAReplacedPodGetsIsUndoneToo() {
+        deploy(GUARD, "server:1");
+        patch(CONFIG, "{\"data\":{\"A\":\"bad-2\"}}");
+        cluster.users().deleteAPod();
+        pass(90);
+
+        assertThat(message()).contains("The change of ConfigMap app", "1 of 1 new pods crashed");
+        assertThat(view(CONFIG).at("/data/A").asText()).isEqualTo("1");
+        assertThat(web().at("/status/readyReplicas").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void aBadValueAndItsUndoCauseOneNewReplicaSet() {
+        deploy(GUARD + ',' + RESTART, "server:1");
+        patch(CONFIG, "{\"data\":{\"A\":\"bad-2\"}}");
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        pass(200);
+
+        assertThat(message()).contains("The change of ConfigMap app and Secret app", "was undone");
+        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("MQ==");
+        assertThat(cluster.journal().all(Resources.REPLICA_SETS)).hasSize(2);
+        assertThat(web().at("/status/readyReplicas").asInt()).isEqualTo(3);
+    }
+
+    @Test
+    void aNewTemplateNeedsNoFurtherRestartButALaterEditDoes() {
+        deploy(RESTART, "server:1");
+        patch(CONFIG, "{\"data\":{\"A\":\"2\"}}");
+        setImage("server:2");
+        pass(20);
+        patch(CONFIG, "{\"metadata\":{\"labels\":{\"no\":\"content\"}}}");
+        pass(20);
+        assertThat(cluster.journal().all(Resources.REPLICA_SETS)).hasSize(2);
+
+        patch(CONFIG, "{\"data\":{\"A\":\"1\"}}");
+        pass(20);
+        assertThat(cluster.journal().all(Resources.REPLICA_SETS)).hasSize(3);
+        assertThat(reason()).isEmpty();
+    }
+
+    @Test
+    void aWrongAnnotationIsReportedAndNothingRemainsOfARemovedOne() {
+        deploy("\"troupe.dev/guard\":\"soon\"", "server:1");
+        assertThat(reason()).isEqualTo("InvalidAnnotation");
+
+        patch(WEB, "{\"metadata\":{\"annotations\":null}}");
+        pass(2);
+        assertThat(web().at("/status/conditions").findValuesAsText("type")).containsOnly("Available", "Progressing");
+        assertThat(cluster.journal().all(Resources.SECRETS))
+                .map(StoredObject::key)
+                .containsExactly(SECRET);
+    }
+
+    private void deploy(String annotations, String image) {
+        create(DEPLOYMENT.formatted(annotations, image));
+        pass(40);
+    }
+
+    private void setImage(String image) {
+        patch(
+                WEB,
+                "{\"spec\":{\"template\":%s}}"
+                        .formatted(Json.read(DEPLOYMENT.formatted("", image)).at("/spec/template")));
+    }
+
+    private void create(String object) {
+        cluster.users().create((ObjectNode) Json.read(object));
+        pass(1);
+    }
+
+    private void patch(ResourceKey key, String json) {
+        cluster.users().patch(key, json);
+        pass(1);
+    }
+
+    private void pass(int seconds) {
+        world.pass(Duration.ofSeconds(seconds));
+    }
+
+    private JsonNode view(ResourceKey key) {
+        return cluster.journal().feed().find(key).orElseThrow().view();
+    }
+
+    private JsonNode web() {
+        return view(WEB);
+    }
+
+    private String image() {
+        return web().at("/spec/template/spec/containers/0/image").asText();
+    }
+
+    private boolean isObserved() {
+        return web().at("/status/observedGeneration").asLong()
+                == web().at("/metadata/generation").asLong();
+    }
+
+    private String reason() {
+        return Conditions.find(web(), "Guarded").path("reason").asText();
+    }
+
+    private String message() {
+        return Conditions.find(web(), "Guarded").path("message").asText();
+    }
+}

@@ -1,0 +1,229 @@
+package dev.troupe.workload.guard;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.apply.FormerManagers;
+import dev.troupe.controller.ObjectWriter;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.journal.Reason;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.workload.guard.plan.ConfigContent;
+import dev.troupe.workload.guard.plan.GuardHistory;
+import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
+import dev.troupe.workload.guard.plan.GuardNotes.Hold;
+import dev.troupe.workload.guard.plan.GuardNotes.Sentence;
+import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import dev.troupe.workload.guard.plan.GuardNotes.Watched;
+import dev.troupe.workload.guard.plan.GuardReversal;
+import dev.troupe.workload.guard.plan.GuardReversal.Write;
+import dev.troupe.workload.guard.plan.GuardSetting;
+import dev.troupe.workload.guard.plan.GuardSteps;
+import dev.troupe.workload.guard.plan.GuardedWorkload;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One attempt to carry out a sentence, in the name of the annotation's author. It fails if it should be repeated. */
+final class GuardUndo {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardUndo.class);
+    private static final Set<Integer> FINAL = Set.of(400, 403, 422);
+    private static final int ATTEMPTS = 5;
+
+    private final Controller.Context context;
+    private final GuardPorts ports;
+    private final GuardedWorkload workload;
+    private final Guarding guard;
+    private final Watched watched;
+    private final Sentence sentence;
+    private final @Nullable UserInfo author;
+
+    /** What has been written. The writes follow each other. */
+    private final List<StoredObject> results = new ArrayList<>();
+
+    GuardUndo(
+            Controller.Context context,
+            GuardPorts ports,
+            GuardedWorkload workload,
+            Guarding guard,
+            @Nullable UserInfo author) {
+        this.context = context;
+        this.ports = ports;
+        this.workload = workload;
+        this.guard = guard;
+        this.watched = Objects.requireNonNull(guard.watched());
+        this.sentence = Objects.requireNonNull(guard.sentence());
+        this.author = author;
+    }
+
+    /** The guard's next state. */
+    CompletionStage<Guarding> run() {
+        Hold hold = RolloutHolds.begin(context.feed(), workload);
+        return ports.lookUp(rows -> plan(new GuardHistory(rows)))
+                .thenCompose(plan -> plan.overtaken()
+                        ? CompletableFuture.completedFuture(guard.with((Sentence) null))
+                        : each(
+                                        plan.writes(),
+                                        write -> context.objects()
+                                                .write(request(write).asDryRun()))
+                                .thenCompose(_ -> each(plan.writes(), this::write))
+                                .thenCompose(_ -> each(podsToReplace(), this::delete))
+                                .thenApply(_ -> GuardSteps.undone(guard, watched, sentence, result(), hold, now())))
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = Failures.cause(failure);
+                    boolean lasting = cause instanceof GuardReversal.Impossible
+                            || (cause instanceof ApiException refusal && FINAL.contains(refusal.code()));
+                    return lasting
+                            ? CompletableFuture.completedFuture(
+                                    GuardSteps.refused(guard, watched, sentence, Failures.text(cause), hold, now()))
+                            : CompletableFuture.failedFuture(cause);
+                });
+    }
+
+    private GuardReversal.Writes plan(GuardHistory history) {
+        GuardReversal.Writes plan =
+                new GuardReversal(history, workload.key(), guard.good(), watched.change(), sentence.revision()).plan();
+        for (Write write : plan.writes()) {
+            for (String verb : List.of("get", write.creates() ? "create" : "patch")) {
+                if (!ports.allows(author(), verb, write.key())) {
+                    throw new GuardReversal.Impossible("the author of the annotation " + GuardSetting.ANNOTATION
+                            + " may not " + verb + ' ' + write.key() + '.');
+                }
+            }
+        }
+        return plan;
+    }
+
+    private UserInfo author() {
+        if (author == null) {
+            throw new GuardReversal.Impossible("the history does not tell who set the annotation "
+                    + GuardSetting.ANNOTATION + ". Remove it, and set it again.");
+        }
+        return author;
+    }
+
+    private WriteRequest request(Write write) {
+        return write.creates()
+                ? new WriteRequest.Create(write.key(), write.body().deepCopy(), options())
+                : patch(write.key(), write.body());
+    }
+
+    private CompletionStage<?> write(Write write) {
+        return context.objects().write(request(write)).thenCompose(written -> {
+            results.add(written.object());
+            return returnFields(written.object(), write.former(), ATTEMPTS);
+        });
+    }
+
+    /** Otherwise the next server-side apply would have conflicts. */
+    private CompletionStage<Void> returnFields(StoredObject object, StoredObject former, int attempts) {
+        if (!FormerManagers.hasBorrowed(object.view())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata")
+                .put("resourceVersion", Long.toString(object.revision()))
+                .set("managedFields", FormerManagers.returned(object.view(), List.of(former.view())));
+        return context.objects()
+                .write(patch(object.key(), patch))
+                .thenAccept(_ -> {})
+                .exceptionallyCompose(failure -> {
+                    if (attempts > 1) {
+                        return context.objects()
+                                .get(object.key())
+                                .thenCompose(live -> returnFields(live, former, attempts - 1));
+                    }
+                    LOG.warn(
+                            "fields of {} stay with the manager {}: {}",
+                            object.key(),
+                            FormerManagers.MANAGER,
+                            Failures.text(failure));
+                    return CompletableFuture.completedFuture(null);
+                });
+    }
+
+    /** The failing pods, unless the workload's controller replaces them. */
+    private List<ResourceKey> podsToReplace() {
+        return guard.watchesTemplate() && workload.replacesPods()
+                ? List.of()
+                : sentence.pods().keySet().stream()
+                        .sorted()
+                        .map(name ->
+                                new ResourceKey(Resources.PODS, workload.key().namespace(), name))
+                        .filter(pod -> ports.allows(author(), "delete", pod))
+                        .toList();
+    }
+
+    private CompletionStage<?> delete(ResourceKey pod) {
+        return context.objects()
+                .write(new WriteRequest.Delete(pod, null, null, sentence.pods().get(pod.name()), null, options()))
+                .handle((_, failure) -> {
+                    if (failure != null && !ObjectWriter.isExpected(failure)) {
+                        LOG.warn(
+                                "cannot replace {}, which has started with an undone change: {}",
+                                pod,
+                                Failures.text(failure));
+                    }
+                    return pod;
+                });
+    }
+
+    /** The good setup with the later edits that were kept, and with what admission has made of the writes. */
+    private Setup result() {
+        Map<String, String> configs = new TreeMap<>(guard.good().configs());
+        watched.seen().configs().forEach((name, digest) -> {
+            if (!digest.equals(watched.change().configs().get(name))
+                    || ConfigContent.ABSENT.equals(configs.get(name))) {
+                configs.replace(name, digest);
+            }
+        });
+        Setup result = new Setup(guard.good().template(), guard.good().declared(), configs);
+        for (StoredObject written : results) {
+            if (written.key().equals(workload.key())) {
+                result = Setup.of(new GuardedWorkload(written), configs);
+            } else {
+                configs.put(ConfigContent.name(written.key()), ConfigContent.digest(written));
+            }
+        }
+        return result;
+    }
+
+    private WriteRequest patch(ResourceKey key, ObjectNode patch) {
+        return new WriteRequest.Patch(key, "", WriteRequest.PatchType.MERGE, Json.write(patch), options());
+    }
+
+    private WriteOptions options() {
+        return WriteOptions.internal(author(), FormerManagers.MANAGER, now())
+                .because(Reason.GUARD
+                        .at(0)
+                        .noting(workload.object().kind() + ' ' + workload.key().name()));
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+
+    private static <T> CompletionStage<?> each(List<T> items, Function<T, CompletionStage<?>> step) {
+        CompletionStage<?> last = CompletableFuture.completedFuture(null);
+        for (T item : items) {
+            last = last.thenCompose(_ -> step.apply(item));
+        }
+        return last;
+    }
+}

@@ -1,0 +1,299 @@
+package dev.troupe.workload.guard;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.controller.ObjectWriter;
+import dev.troupe.controller.ReconcileLoop;
+import dev.troupe.controller.ReconcileResult;
+import dev.troupe.controller.Reconciler;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.journal.Reason;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.guard.NotesStore.Loaded;
+import dev.troupe.workload.guard.plan.ConfigContent;
+import dev.troupe.workload.guard.plan.GuardHistory;
+import dev.troupe.workload.guard.plan.GuardNotes;
+import dev.troupe.workload.guard.plan.GuardNotes.Author;
+import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
+import dev.troupe.workload.guard.plan.GuardPhase;
+import dev.troupe.workload.guard.plan.GuardSetting;
+import dev.troupe.workload.guard.plan.GuardedWorkload;
+import dev.troupe.workload.guard.plan.ReloadRules;
+import dev.troupe.workload.guard.plan.RolloutEvidence;
+import dev.troupe.workload.plan.GuardedTemplate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the changes of workloads that ask for it, and undoes bad ones. It also restarts workloads for changed ConfigMaps and
+ * Secrets, because it must not do so for its own undo (ADR 112). A key is a workload, or a namespace with the annotation.
+ */
+public final class RolloutGuard implements Reconciler<ResourceKey> {
+    static final String NAME = "rollout-guard";
+
+    /** The status of a large workload changes with each pod. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final Controller.Context context;
+    private final GuardPorts ports;
+    private final ObjectWriter writer;
+    private final NotesStore store;
+    private final GuardReports reports;
+    private final Map<String, Map<ResourceKey, WorkloadGuard>> byNamespace = new HashMap<>();
+    private final Set<ResourceKey> reloaders = new HashSet<>();
+
+    /** Runs once in a cluster. */
+    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, GuardPorts ports) {
+        return Behaviors.setup(_ -> ReconcileLoop.create(context, new RolloutGuard(context, ports)));
+    }
+
+    private RolloutGuard(Controller.Context context, GuardPorts ports) {
+        this.context = context;
+        this.ports = ports;
+        this.writer = new ObjectWriter(context, NAME);
+        this.store = new NotesStore(context.feed(), writer);
+        this.reports = new GuardReports(writer, context.events());
+    }
+
+    @Override
+    public List<FeedFilter> watched() {
+        return Stream.of(List.of(Resources.NAMESPACES), GuardedWorkload.RESOURCES, ConfigContent.RESOURCES)
+                .flatMap(List::stream)
+                .map(FeedFilter::of)
+                .toList();
+    }
+
+    @Override
+    public void changed(Change change, Consumer<ResourceKey> queue) {
+        ResourceKey key = change.object().key();
+        if (key.resource().equals(Resources.NAMESPACES)) {
+            namespaceChanged(change, queue);
+        } else if (GuardedWorkload.RESOURCES.contains(key.resource())) {
+            workloadChanged(change, queue);
+        } else {
+            NotesStore.subject(change.object()).ifPresent(queue);
+            byNamespace.getOrDefault(key.namespace(), Map.of()).forEach((workload, guard) -> {
+                if (change.type() == Change.Type.ADDED || guard.uses(key)) {
+                    queue.accept(workload);
+                }
+            });
+        }
+    }
+
+    private void namespaceChanged(Change change, Consumer<ResourceKey> queue) {
+        String value = GuardSetting.valueOf(change.object());
+        String before = change.previous() == null ? "" : GuardSetting.valueOf(change.previous());
+        if (!value.isEmpty() || !before.isEmpty()) {
+            queue.accept(change.object().key());
+        }
+        if (!value.equals(before)) {
+            queueAll(change.object().key().name(), queue);
+        }
+    }
+
+    private void workloadChanged(Change change, Consumer<ResourceKey> queue) {
+        StoredObject object = change.object();
+        if (change.type() != Change.Type.DELETED && ReloadRules.isReloader(object)
+                ? reloaders.add(object.key())
+                : reloaders.remove(object.key())) {
+            queueAll(null, queue);
+        }
+        GuardedWorkload workload = new GuardedWorkload(object);
+        if (setting(workload).isPresent() || rules(workload).asksForAny()) {
+            if (change.previous() instanceof StoredObject before
+                    && !new GuardedWorkload(before).template().equals(workload.template())) {
+                memory(object.key()).templateChanged(before, object.revision());
+            }
+            queue.accept(object.key());
+        } else if (byNamespace.getOrDefault(object.key().namespace(), Map.of()).containsKey(object.key())
+                || !Conditions.find(object.view(), GuardedTemplate.CONDITION).isMissingNode()) {
+            queue.accept(object.key());
+        }
+    }
+
+    private void queueAll(@Nullable String namespace, Consumer<ResourceKey> queue) {
+        for (String resource : GuardedWorkload.RESOURCES) {
+            FeedFilter all = FeedFilter.of(resource);
+            context.feed()
+                    .list(namespace == null ? all : all.inNamespace(namespace))
+                    .objects()
+                    .forEach(workload -> queue.accept(workload.key()));
+        }
+    }
+
+    @Override
+    public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
+        // The notes come first, so that all else is at least as new as they are.
+        Loaded loaded = store.load(key);
+        long revision = context.feed().head();
+        StoredObject object = context.feed().find(key).orElse(null);
+        if (object == null || object.header().terminating()) {
+            forget(key);
+            return store.delete(loaded);
+        }
+        String uid = object.header().uid();
+        GuardNotes notes = loaded.notes().uid().equals(uid) ? loaded.notes() : GuardNotes.none(uid);
+        if (!key.resource().equals(Resources.NAMESPACES)) {
+            return reconcile(new GuardedWorkload(object), loaded, notes, revision);
+        }
+        if (GuardSetting.of(GuardSetting.valueOf(object)).isEmpty()) {
+            return store.delete(loaded);
+        }
+        return isSigned(object, notes) ? ReconcileResult.nothing() : save(object, loaded, notes);
+    }
+
+    private CompletionStage<ReconcileResult> reconcile(
+            GuardedWorkload workload, Loaded loaded, GuardNotes notes, long revision) {
+        Optional<GuardSetting> setting = setting(workload);
+        ReloadRules rules = rules(workload);
+        if (setting.isEmpty() && !rules.asksForAny()) {
+            forget(workload.key());
+            return ReconcileResult.all(List.of(reports.show(workload, null), store.delete(loaded)));
+        }
+        if (!isSigned(workload.object(), notes) && notes.guarding() != null) {
+            return save(workload.object(), loaded, notes);
+        }
+        if (setting.isPresent() && notes.guarding() instanceof Guarding guard && guard.sentence() != null) {
+            return undo(workload, loaded, notes, guard);
+        }
+        Instant now = context.clock().instant();
+        WorkloadGuard memory = memory(workload.key());
+        WorkloadGuard.Restart restart = memory.restart(workload, rules, notes.running(), now);
+        Guarding guard = setting.map(asked -> memory.guard(workload, asked, notes.guarding(), revision, now))
+                .orElse(null);
+        if (guard == null) {
+            memory.unguarded();
+        }
+        GuardNotes next = notes.with(restart.running(), guard);
+        if (!next.equals(loaded.notes())) {
+            return save(workload.object(), loaded, next);
+        }
+        boolean waits = guard != null && (guard.watched() != null || guard.hold() != null);
+        ReconcileResult later = ReconcileResult.again(waits ? RolloutEvidence.LOOK_EVERY : null)
+                .and(ReconcileResult.again(restart.again()));
+        return (restart.cause() == null ? reports.show(workload, guard) : restart(workload, restart.cause()))
+                .thenApply(later::and);
+    }
+
+    private CompletionStage<ReconcileResult> restart(GuardedWorkload workload, StoredObject config) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata")
+                .put("resourceVersion", Long.toString(workload.object().revision()));
+        patch.putObject("spec")
+                .putObject("template")
+                .putObject("metadata")
+                .putObject("annotations")
+                .put(GuardedWorkload.RESTARTED_FOR, WorkloadGuard.stamp(config));
+        String message =
+                "Restarting the pods, because " + ConfigContent.text(ConfigContent.name(config.key())) + " has changed";
+        return ReconcileResult.of(writer.because(Reason.CONFIG.at(config))
+                .merge(workload.key(), patch)
+                .whenComplete((_, failure) -> {
+                    if (failure == null) {
+                        context.events().record(workload.object(), "", "Normal", "Reloaded", message, NAME);
+                    }
+                }));
+    }
+
+    private CompletionStage<ReconcileResult> undo(
+            GuardedWorkload workload, Loaded loaded, GuardNotes notes, Guarding guard) {
+        Author author = notes.author();
+        if (GuardSetting.valueOf(workload.object()).isEmpty()) {
+            StoredObject namespace = namespace(workload).orElseThrow();
+            GuardNotes ofNamespace = store.load(namespace.key()).notes();
+            if (!isSigned(namespace, ofNamespace)) {
+                return CompletableFuture.completedFuture(ReconcileResult.FAILED); // its own key finds the author
+            }
+            author = ofNamespace.author();
+        }
+        return new GuardUndo(context, ports, workload, guard, author == null ? null : author.user())
+                .run()
+                .thenCompose(next -> {
+                    // The pods of the old template have started with the old values.
+                    Map<String, String> running = new TreeMap<>(notes.running());
+                    if (next.report().phase() == GuardPhase.UNDONE) {
+                        guard.good().configs().forEach(running::replace);
+                    }
+                    return save(workload.object(), loaded, notes.with(running, next));
+                });
+    }
+
+    /** Whether the notes know who has set the object's present annotation, if it has one. */
+    private static boolean isSigned(StoredObject object, GuardNotes notes) {
+        return notes.uid().equals(object.header().uid())
+                && GuardSetting.valueOf(object)
+                        .equals(notes.author() == null ? "" : notes.author().value());
+    }
+
+    private CompletionStage<ReconcileResult> save(StoredObject object, Loaded loaded, GuardNotes notes) {
+        CompletionStage<GuardNotes> signed = isSigned(object, notes)
+                ? CompletableFuture.completedFuture(notes)
+                : GuardSetting.valueOf(object).isEmpty()
+                        ? CompletableFuture.completedFuture(notes.by(null))
+                        : ports.lookUp(rows -> notes.by(new GuardHistory(rows).author(object)));
+        return signed.thenCompose(next -> store.save(loaded, next)).thenApply(written -> {
+            reports.announce(object, loaded.notes().guarding(), notes.guarding());
+            return ReconcileResult.wrote(written);
+        });
+    }
+
+    /** That of the workload, or else that of its namespace. */
+    private Optional<GuardSetting> setting(GuardedWorkload workload) {
+        String own = GuardSetting.valueOf(workload.object());
+        return GuardSetting.of(
+                own.isEmpty() ? namespace(workload).map(GuardSetting::valueOf).orElse("") : own);
+    }
+
+    private Optional<StoredObject> namespace(GuardedWorkload workload) {
+        return context.feed()
+                .find(ResourceKey.clusterScoped(
+                        Resources.NAMESPACES, workload.key().namespace()));
+    }
+
+    private ReloadRules rules(GuardedWorkload workload) {
+        return new ReloadRules(workload, !reloaders.isEmpty());
+    }
+
+    private WorkloadGuard memory(ResourceKey key) {
+        return byNamespace
+                .computeIfAbsent(key.namespace(), _ -> new TreeMap<>())
+                .computeIfAbsent(key, _ -> new WorkloadGuard(context, ports));
+    }
+
+    private void forget(ResourceKey key) {
+        reports.forget(key);
+        byNamespace.computeIfPresent(key.namespace(), (_, guards) -> {
+            guards.remove(key);
+            return guards.isEmpty() ? null : guards;
+        });
+    }
+
+    @Override
+    public Duration pause(ResourceKey key) {
+        return PAUSE;
+    }
+
+    @Override
+    public void stopped() {
+        reports.forgetAll();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.troupe.workload.guard;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.guard.plan.ConfigContent;
+import dev.troupe.workload.guard.plan.GuardFinding;
+import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
+import dev.troupe.workload.guard.plan.GuardNotes.Hold;
+import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import dev.troupe.workload.guard.plan.GuardNotes.Watched;
+import dev.troupe.workload.guard.plan.GuardScene;
+import dev.troupe.workload.guard.plan.GuardSetting;
+import dev.troupe.workload.guard.plan.GuardSteps;
+import dev.troupe.workload.guard.plan.GuardedWorkload;
+import dev.troupe.workload.guard.plan.ReloadRules;
+import dev.troupe.workload.guard.plan.RolloutEvidence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What the controller knows in memory about one workload, and the steps that need it. */
+final class WorkloadGuard {
+    private final Controller.Context context;
+    private final GuardPorts ports;
+    private final Map<ResourceKey, Digested> digests = new HashMap<>();
+    private @Nullable GuardedWorkload beforeTemplateChange;
+    private long templateChange;
+    private String referencesOf = "";
+    private SortedSet<ResourceKey> references = new TreeSet<>();
+    private @Nullable Instant restartDue;
+    private @Nullable Observation observation;
+
+    private record Digested(long revision, String digest) {}
+
+    private record Observation(Setup good, Setup seen, RolloutEvidence evidence, ProxyPoll proxies) {}
+
+    /**
+     * @param running the next value of {@link GuardNotes#running}
+     * @param cause the object for which to restart the pods now
+     * @param again when a restart is due
+     */
+    record Restart(
+            Map<String, String> running,
+            @Nullable StoredObject cause,
+            @Nullable Duration again) {}
+
+    WorkloadGuard(Controller.Context context, GuardPorts ports) {
+        this.context = context;
+        this.ports = ports;
+    }
+
+    void templateChanged(StoredObject before, long revision) {
+        beforeTemplateChange = new GuardedWorkload(before);
+        templateChange = revision;
+    }
+
+    /** Whether its last reconciliation has looked for this ConfigMap or Secret. */
+    boolean uses(ResourceKey config) {
+        return digests.containsKey(config) || references.contains(config);
+    }
+
+    Restart restart(GuardedWorkload workload, ReloadRules rules, Map<String, String> running, Instant now) {
+        Map<String, String> present = new TreeMap<>();
+        Map<String, String> kept = new TreeMap<>();
+        StoredObject newest = null;
+        for (ResourceKey key : candidates(workload, rules)) {
+            String name = ConfigContent.name(key);
+            StoredObject config = context.feed().find(key).orElse(null);
+            if (config == null && running.containsKey(name)) {
+                present.put(name, running.get(name)); // it may come back with other content
+                kept.put(name, running.get(name));
+            } else if (config != null && rules.restartsFor(config, references.contains(key))) {
+                present.put(name, digest(config));
+                kept.put(name, running.getOrDefault(name, digest(config)));
+                if (!digest(config).equals(kept.get(name))
+                        && (newest == null || config.revision() > newest.revision())) {
+                    newest = config;
+                }
+            }
+        }
+        if (newest == null
+                || templateChange > newest.revision()
+                || stamp(newest)
+                        .equals(ObjectMetaView.of(workload.template()).annotation(GuardedWorkload.RESTARTED_FOR))) {
+            restartDue = null;
+            return new Restart(present, null, null);
+        }
+        if (restartDue == null || restartDue.isAfter(now.plus(rules.delay()))) {
+            restartDue = now.plus(rules.delay());
+        }
+        return restartDue.isAfter(now)
+                ? new Restart(kept, null, Duration.between(now, restartDue))
+                : new Restart(kept, newest, null);
+    }
+
+    /** The value of {@link GuardedWorkload#RESTARTED_FOR}. */
+    static String stamp(StoredObject config) {
+        return ConfigContent.name(config.key()) + '@' + config.revision();
+    }
+
+    private SortedSet<ResourceKey> candidates(GuardedWorkload workload, ReloadRules rules) {
+        SortedSet<ResourceKey> keys = new TreeSet<>(rules.asksForAny() ? references(workload) : Set.of());
+        for (String resource : ConfigContent.RESOURCES) {
+            if (rules.names(resource)) {
+                context.feed()
+                        .list(FeedFilter.of(resource).inNamespace(workload.key().namespace()))
+                        .objects()
+                        .forEach(config -> keys.add(config.key()));
+            }
+        }
+        return keys;
+    }
+
+    /**
+     * The guard's next state, unless it is carrying out a sentence.
+     *
+     * @param revision of the view before the workload was read
+     */
+    Guarding guard(
+            GuardedWorkload workload, GuardSetting setting, @Nullable Guarding before, long revision, Instant now) {
+        Setup present = setup(workload);
+        // The annotation may have come with the change.
+        GuardedWorkload earlier = before == null ? beforeTemplateChange : null;
+        Guarding armed = GuardSteps.armed(before, setting, earlier == null ? present : setup(earlier), now);
+        Duration window = setting.window();
+        if (window == null) {
+            return armed;
+        }
+        Guarding guard = GuardSteps.notice(armed, present, template -> isSick(workload, template, window, now), now);
+        if (guard.hold() instanceof Hold hold) {
+            Duration age = Duration.between(Instant.ofEpochMilli(guard.report().at()), now);
+            guard = RolloutHolds.lasts(hold, age, context.feed(), workload) ? guard : guard.released();
+        }
+        if (!(guard.watched() instanceof Watched watched)) {
+            observation = null;
+            return guard;
+        }
+        if (observation == null
+                || !observation.good().equals(guard.good())
+                || !observation.seen().equals(watched.seen())) {
+            observation = new Observation(
+                    guard.good(),
+                    watched.seen(),
+                    new RolloutEvidence(guard.good(), watched),
+                    new ProxyPoll(ports, context.feed(), workload.key().namespace()));
+        }
+        GuardFinding finding = observation
+                .evidence()
+                .look(
+                        GuardScene.read(context.feed(), workload, now),
+                        window,
+                        observation.proxies().latest(now),
+                        now);
+        return GuardSteps.judge(guard, watched, finding, revision, now);
+    }
+
+    /** The guard is off, so a later one must not go back to an earlier template. */
+    void unguarded() {
+        beforeTemplateChange = null;
+        observation = null;
+    }
+
+    private boolean isSick(GuardedWorkload workload, String template, Duration window, Instant now) {
+        GuardScene scene = GuardScene.read(context.feed(), workload, now);
+        return scene.has(template)
+                ? scene.isSick(template, window.multipliedBy(2), now)
+                : beforeTemplateChange != null && beforeTemplateChange.isDown();
+    }
+
+    private Setup setup(GuardedWorkload workload) {
+        Map<String, String> configs = new TreeMap<>();
+        for (ResourceKey key : references(workload)) {
+            Optional<StoredObject> config = context.feed().find(key);
+            if (config.filter(GuardSetting::isOff).isEmpty()) {
+                configs.put(ConfigContent.name(key), config.map(this::digest).orElse(ConfigContent.ABSENT));
+            }
+        }
+        return Setup.of(workload, configs);
+    }
+
+    private SortedSet<ResourceKey> references(GuardedWorkload workload) {
+        String hash = workload.templateHash();
+        if (!hash.equals(referencesOf)) {
+            references = workload.references();
+            referencesOf = hash;
+            digests.clear();
+        }
+        return references;
+    }
+
+    private String digest(StoredObject config) {
+        Digested known = digests.get(config.key());
+        if (known == null || known.revision() != config.revision()) {
+            known = new Digested(config.revision(), ConfigContent.digest(config));
+            digests.put(config.key(), known);
+        }
+        return known.digest();
+    }
+}

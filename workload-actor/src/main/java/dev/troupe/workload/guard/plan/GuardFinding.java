@@ -1,0 +1,17 @@
+package dev.troupe.workload.guard.plan;
+
+import java.util.Map;
+
+/** What the pods say about a change so far. */
+public sealed interface GuardFinding {
+    /** The watch goes on. The fields are those of {@link GuardNotes.Watched}. */
+    record Open(boolean sound, int oldErrorPercent) implements GuardFinding {}
+
+    record Passed() implements GuardFinding {}
+
+    /** The time is over without a verdict. */
+    record Unclear(String why) implements GuardFinding {}
+
+    /** @param pods the uids of the failing pods by name */
+    record Failed(String evidence, Map<String, String> pods) implements GuardFinding {}
+}

@@ -1,0 +1,168 @@
+package dev.troupe.workload.guard.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.engine.MergeDiff;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Finds the writes that take a change back. It can be repeated after any of them. */
+public final class GuardReversal {
+    private final GuardHistory history;
+    private final ResourceKey workload;
+    private final Setup good;
+    private final Setup change;
+    private final long judged;
+
+    /** The change cannot be undone. The message is for people. */
+    public static final class Impossible extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        public Impossible(String why) {
+            super(why);
+        }
+    }
+
+    /**
+     * @param body a merge patch for the version that was read, or a whole object if {@code creates}
+     * @param former the version whose values it puts back
+     */
+    public record Write(ResourceKey key, boolean creates, ObjectNode body, StoredObject former) {}
+
+    /**
+     * @param writes the workload is last, so that no pod of the old template starts with the new values
+     * @param overtaken somebody has given the workload yet another template, so nothing may be written
+     */
+    public record Writes(List<Write> writes, boolean overtaken) {}
+
+    /** @param judged the revision of the verdict; what has changed since then stays */
+    public GuardReversal(GuardHistory history, ResourceKey workload, Setup good, Setup change, long judged) {
+        this.history = history;
+        this.workload = workload;
+        this.good = good;
+        this.change = change;
+        this.judged = judged;
+    }
+
+    /** @throws Impossible if the history lacks a version, or nothing can be put back */
+    public Writes plan() {
+        List<String> later = valuesSinceVerdict(workload, GuardReversal::template).stream()
+                .dropWhile(change.template()::equals)
+                .toList();
+        if (!later.stream().allMatch(good.template()::equals)) {
+            return new Writes(List.of(), !later.getFirst().equals(good.template()));
+        }
+        List<Write> writes = new ArrayList<>();
+        boolean any = !good.template().equals(change.template());
+        for (Map.Entry<String, String> old : new TreeMap<>(good.configs()).entrySet()) {
+            if (!old.getValue().equals(ConfigContent.ABSENT)
+                    && !old.getValue().equals(change.configs().get(old.getKey()))) {
+                any = true;
+                config(old.getKey(), old.getValue()).ifPresent(writes::add);
+            }
+        }
+        if (!any) {
+            throw new Impossible("it has only created objects, and the guard deletes none.");
+        }
+        if (later.isEmpty() && !good.template().equals(change.template())) {
+            StoredObject former = version(workload, GuardReversal::template, good.template(), "the template");
+            StoredObject present = newest(workload).object();
+            ObjectNode patch = precondition(present);
+            patch.putObject("spec")
+                    .set(
+                            "template",
+                            MergeDiff.between(
+                                    new GuardedWorkload(present).template(),
+                                    new GuardedWorkload(former).template().deepCopy()));
+            writes.add(new Write(workload, false, patch, former));
+        }
+        return new Writes(writes, false);
+    }
+
+    private Optional<Write> config(String name, String goodDigest) {
+        ResourceKey key = ConfigContent.key(workload.namespace(), name);
+        JournalEntry present = newest(key);
+        String changed = change.configs().get(name); // null if the new template does not use it
+        if (valuesSinceVerdict(key, GuardReversal::digest).size() > 1
+                || (present.exists() && (changed == null || changed.equals(ConfigContent.ABSENT)))) {
+            return Optional.empty();
+        }
+        String text = ConfigContent.text(name);
+        if (!present.exists() && key.resource().equals(Resources.SECRETS)) {
+            throw new Impossible("the old pods need " + text + ", which was deleted.");
+        }
+        StoredObject former = version(key, GuardReversal::digest, goodDigest, text);
+        if (!present.exists()) {
+            ObjectNode again = former.tree();
+            Json.child(again, "metadata").retain("name", "namespace", "labels", "annotations");
+            return Optional.of(new Write(key, true, again, former));
+        }
+        JsonNode bad = version(key, GuardReversal::digest, Objects.requireNonNull(changed), text)
+                .view();
+        ObjectNode patch = precondition(present.object());
+        for (String field : ConfigContent.FIELDS) {
+            JsonNode now = present.object().view().path(field);
+            ObjectNode back = MergeDiff.between(bad.path(field), former.view().path(field));
+            for (Map.Entry<String, JsonNode> entry : back.properties()) {
+                if (now.path(entry.getKey()).equals(bad.path(field).path(entry.getKey()))) {
+                    Json.child(patch, field).set(entry.getKey(), entry.getValue());
+                }
+            }
+        }
+        return patch.size() > 1 ? Optional.of(new Write(key, false, patch, former)) : Optional.empty();
+    }
+
+    /** The value at the verdict, and each one that has replaced its predecessor since. */
+    private List<String> valuesSinceVerdict(ResourceKey key, Function<JournalEntry, String> value) {
+        List<String> values = new ArrayList<>();
+        for (JournalEntry row : (Iterable<JournalEntry>) history.back(key)::iterator) {
+            String own = value.apply(row);
+            if (values.isEmpty() || !values.getLast().equals(own)) {
+                values.add(own);
+            }
+            if (row.revision() <= judged) {
+                return values.reversed();
+            }
+        }
+        throw new Impossible("the history does not show the latest changes of " + key + '.');
+    }
+
+    private StoredObject version(ResourceKey key, Function<JournalEntry, String> value, String wanted, String text) {
+        return history.back(key)
+                .filter(row -> row.revision() <= judged && value.apply(row).equals(wanted))
+                .findFirst()
+                .map(JournalEntry::object)
+                .orElseThrow(() -> new Impossible("the history no longer has the earlier version of " + text + '.'));
+    }
+
+    private JournalEntry newest(ResourceKey key) {
+        return history.back(key)
+                .findFirst()
+                .orElseThrow(() -> new Impossible("the history no longer has " + key + '.'));
+    }
+
+    private static ObjectNode precondition(StoredObject object) {
+        ObjectNode patch = Json.object();
+        patch.putObject("metadata").put("resourceVersion", Long.toString(object.revision()));
+        return patch;
+    }
+
+    private static String template(JournalEntry row) {
+        return row.exists() ? new GuardedWorkload(row.object()).templateHash() : "";
+    }
+
+    private static String digest(JournalEntry row) {
+        return row.exists() ? ConfigContent.digest(row.object()) : ConfigContent.ABSENT;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.troupe.workload.guard.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.PodObjectReferences;
+import dev.troupe.workload.plan.Templates;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A Deployment, StatefulSet or DaemonSet as the guard sees it. */
+public record GuardedWorkload(StoredObject object) {
+    public static final List<String> RESOURCES =
+            List.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.DAEMON_SETS);
+
+    /** The annotation of the pod template with which the guard restarts the pods. */
+    public static final String RESTARTED_FOR = "troupe.dev/restarted-for";
+
+    public ResourceKey key() {
+        return object.key();
+    }
+
+    /** Not to be changed. */
+    public ObjectNode template() {
+        return spec().get("template") instanceof ObjectNode template ? template : Json.object();
+    }
+
+    public String templateHash() {
+        return Templates.hash(template(), 0);
+    }
+
+    /** The hash of the template without {@link #RESTARTED_FOR}. */
+    String declaredHash() {
+        ObjectNode copy = template().deepCopy();
+        Json.child(Json.child(copy, "metadata"), "annotations").remove(RESTARTED_FOR);
+        return Templates.hash(copy, 0);
+    }
+
+    /** The ConfigMaps and Secrets that its containers get. Pull secrets are not among them, since they often expire. */
+    public SortedSet<ResourceKey> references() {
+        ObjectNode pod = template().deepCopy();
+        pod.putObject("metadata").put("name", key().name()).put("namespace", key().namespace());
+        Json.child(pod, "spec").remove("imagePullSecrets");
+        return PodObjectReferences.of(Json.as(pod, Pod.class)).stream()
+                .filter(key -> ConfigContent.RESOURCES.contains(key.resource()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    boolean isPaused() {
+        return spec().path("paused").asBoolean();
+    }
+
+    /** Whether its controller replaces the pods of an earlier template. */
+    public boolean replacesPods() {
+        return !spec().at("/updateStrategy/type").asText().equals("OnDelete");
+    }
+
+    /** How many pods have the present template at the end of a rollout. */
+    int wanted() {
+        return key().resource().equals(Resources.DAEMON_SETS)
+                ? object.view().at("/status/desiredNumberScheduled").asInt()
+                : spec().path("replicas").asInt()
+                        - spec().at("/updateStrategy/rollingUpdate/partition").asInt();
+    }
+
+    Duration minReady() {
+        return Duration.ofSeconds(spec().path("minReadySeconds").asInt());
+    }
+
+    /** Whether its status shows that pods are wanted and none is ready. */
+    public boolean isDown() {
+        JsonNode status = object.view().path("status");
+        return wanted() > 0
+                && status.path("readyReplicas").asInt() == 0
+                && status.path("numberReady").asInt() == 0;
+    }
+
+    private JsonNode spec() {
+        return object.view().path("spec");
+    }
+}

@@ -1,0 +1,240 @@
+package dev.troupe.workload.guard.plan;
+
+import dev.troupe.api.GoDuration;
+import dev.troupe.protocol.metrics.RequestCounts;
+import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import dev.troupe.workload.guard.plan.GuardNotes.Watched;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects what the pods say about one change. Its clock runs only while it looks, so neither a jump of the time nor an outage
+ * of the control plane counts against a pod. It is not stored: after a failover, the count begins again.
+ */
+public final class RolloutEvidence {
+    /** How often to look. */
+    public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+
+    /** In this time a lost node is noticed, and trouble that has another cause reaches the old pods. */
+    private static final Duration CONFIRMATION = Duration.ofSeconds(15);
+
+    /** A watch without progress ends after this many windows. */
+    private static final int PATIENCE = 3;
+
+    private static final int CRASHES = 3;
+
+    private final Setup good;
+    private final Setup change;
+    private final Instant since;
+    private final RequestEvidence requests;
+    private final Map<String, Tally> tallies = new HashMap<>();
+    private @Nullable Instant lastLook;
+    private Duration clock = Duration.ZERO;
+    private Duration progress = Duration.ZERO;
+    private Duration calm = Duration.ZERO;
+    private Duration withoutPods = Duration.ZERO;
+    private Duration accused = Duration.ZERO;
+    private long mostReady;
+    private boolean rolledOut;
+    private String doubt = "the rollout did not finish";
+
+    /** What a pod has done since it was last excused. */
+    private static final class Tally {
+        int forgiven;
+        int crashes;
+        Duration from = Duration.ZERO;
+        Duration unready = Duration.ZERO;
+
+        @Nullable
+        Duration lastCrash;
+
+        int counted() {
+            return crashes - forgiven;
+        }
+
+        void forgive(Duration clock) {
+            forgiven = crashes;
+            from = clock;
+            unready = Duration.ZERO;
+        }
+    }
+
+    public RolloutEvidence(Setup good, Watched watched) {
+        this.good = good;
+        this.change = watched.change();
+        this.since = Instant.ofEpochMilli(watched.since()).truncatedTo(ChronoUnit.SECONDS);
+        this.requests = new RequestEvidence(watched.oldErrorPercent());
+        this.rolledOut = !changesTemplate();
+    }
+
+    /** @param recent what the proxies have lately counted, by the addresses of pods */
+    public GuardFinding look(GuardScene scene, Duration window, Map<String, RequestCounts> recent, Instant now) {
+        boolean first = lastLook == null;
+        Duration step = lastLook == null
+                ? Duration.ZERO
+                : Duration.ofMillis(
+                        Math.clamp(Duration.between(lastLook, now).toMillis(), 0, 2 * LOOK_EVERY.toMillis()));
+        lastLook = now;
+        clock = clock.plus(step);
+        tallies.keySet().retainAll(scene.pods().stream().map(GuardPod::uid).collect(Collectors.toSet()));
+        scene.pods().forEach(pod -> tally(pod, step, first));
+        List<GuardPod> allOld = scene.pods().stream().filter(this::isOld).toList();
+        List<GuardPod> old = allOld.stream().filter(GuardPod::counts).toList();
+        List<GuardPod> fresh = scene.pods().stream()
+                .filter(this::isNew)
+                .filter(GuardPod::counts)
+                .toList();
+        requests.noteOld(allOld, recent, clock, now);
+        long oldInTrouble = old.stream().filter(pod -> isInTrouble(pod, window)).count();
+        String excuse = excuse(scene, old.size(), oldInTrouble);
+        if (!excuse.isEmpty()) {
+            doubt = excuse;
+            fresh.forEach(pod -> of(pod).forgive(clock));
+        }
+        advance(scene, fresh, now);
+        boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
+        withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
+        Optional<GuardFinding.Failed> charge = charge(fresh, window, recent);
+        accused = charge.isPresent() ? accused.plus(step) : Duration.ZERO;
+        if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
+            return charge.get();
+        }
+        boolean well = rolledOut && charge.isEmpty() && fresh.stream().allMatch(GuardPod::isReady);
+        boolean observable = !fresh.isEmpty() || scene.pods().stream().noneMatch(this::isNew);
+        calm = rolledOut && observable ? calm.plus(step) : calm;
+        if (well && calm.compareTo(window) >= 0) {
+            return new GuardFinding.Passed();
+        }
+        Duration patience = window.multipliedBy(PATIENCE).plus(scene.workload().minReady());
+        if (charge.isEmpty() && clock.minus(progress).compareTo(patience) > 0) {
+            return new GuardFinding.Unclear(doubt);
+        }
+        boolean sound = changesTemplate()
+                && rolledOut
+                && charge.isEmpty()
+                && fresh.stream().allMatch(pod -> of(pod).counted() == 0);
+        return new GuardFinding.Open(sound, requests.oldErrorPercent());
+    }
+
+    private void tally(GuardPod pod, Duration step, boolean first) {
+        boolean known = tallies.containsKey(pod.uid());
+        Tally tally = tallies.computeIfAbsent(pod.uid(), _ -> new Tally());
+        boolean crashed = pod.crashes() > tally.crashes;
+        tally.crashes = Math.max(tally.crashes, pod.crashes());
+        if (first || pod.excused() || (crashed && pod.endedWithItsMachine())) {
+            tally.forgive(clock);
+        } else if (crashed && pod.counts()) {
+            tally.lastCrash = clock;
+            calm = isNew(pod) ? Duration.ZERO : calm;
+        }
+        if (!known) {
+            tally.from = clock;
+        } else if (!pod.isReady() && !pod.excused()) {
+            tally.unready = tally.unready.plus(step);
+        }
+    }
+
+    private boolean isInTrouble(GuardPod pod, Duration window) {
+        return !pod.isReady()
+                || (of(pod).lastCrash instanceof Duration last
+                        && clock.minus(last).compareTo(window) < 0);
+    }
+
+    /** Why trouble of the new pods proves nothing now; empty if it does. */
+    private String excuse(GuardScene scene, int old, long oldInTrouble) {
+        if (scene.workload().isPaused()) {
+            return "the rollout was paused";
+        }
+        if (oldInTrouble > 0 && oldInTrouble * 4 >= old) {
+            return "the old pods were in trouble too";
+        }
+        // Without old pods, nothing would show that the pods only miss a service of that node.
+        return old == 0
+                        && scene.neighbourLost()
+                                .filter(lost -> !lost.isBefore(since))
+                                .isPresent()
+                ? "a node was lost meanwhile"
+                : "";
+    }
+
+    private void advance(GuardScene scene, List<GuardPod> fresh, Instant now) {
+        long ready = fresh.stream().filter(GuardPod::isReady).count();
+        if (scene.workload().isPaused()
+                || (!rolledOut && (ready > mostReady || scene.pods().stream().anyMatch(pod -> pod.isStopping(now))))) {
+            progress = clock;
+        }
+        mostReady = Math.max(mostReady, ready);
+        if (!rolledOut && ready >= scene.workload().wanted()) {
+            rolledOut = true;
+            doubt = "only some of its pods were in trouble";
+        }
+    }
+
+    /** Whether the controller should have created a new pod, as when a quota or a policy refuses it. */
+    private boolean lacksPods(GuardScene scene) {
+        return !rolledOut
+                && scene.nodesAreWell()
+                && scene.workload().replacesPods()
+                && scene.pods().stream().allMatch(pod -> pod.counts() && !isNew(pod));
+    }
+
+    private Optional<GuardFinding.Failed> charge(
+            List<GuardPod> fresh, Duration window, Map<String, RequestCounts> recent) {
+        if (withoutPods.compareTo(window) >= 0) {
+            return failed("no new pod was created within " + GoDuration.text(window), List.of());
+        }
+        List<GuardPod> crashing =
+                fresh.stream().filter(pod -> of(pod).counted() > 1).toList();
+        if (crashing.size() * 2 >= fresh.size()
+                && crashing.stream().mapToInt(pod -> of(pod).counted()).sum() >= CRASHES) {
+            return failed(
+                    share(crashing, fresh) + " crashed: " + crashing.getFirst().crashText(), crashing);
+        }
+        List<GuardPod> unready = fresh.stream()
+                .filter(pod -> !pod.isReady() && of(pod).unready.compareTo(window) >= 0)
+                .toList();
+        if (!unready.isEmpty() && unready.size() * 2 >= fresh.size()) {
+            return failed(
+                    share(unready, fresh) + " did not become ready within " + GoDuration.text(window) + " ("
+                            + unready.getFirst().waitingText() + ')',
+                    unready);
+        }
+        return requests.charge(fresh, pod -> clock.minus(of(pod).from), recent);
+    }
+
+    static Optional<GuardFinding.Failed> failed(String evidence, List<GuardPod> pods) {
+        return Optional.of(new GuardFinding.Failed(
+                evidence, pods.stream().limit(100).collect(Collectors.toMap(GuardPod::name, GuardPod::uid))));
+    }
+
+    private static String share(List<GuardPod> some, List<GuardPod> all) {
+        return some.size() + " of " + all.size() + " new pods";
+    }
+
+    private boolean changesTemplate() {
+        return !change.template().equals(good.template());
+    }
+
+    private boolean isNew(GuardPod pod) {
+        return pod.template().equals(change.template())
+                && (changesTemplate() || !pod.createdAt().isBefore(since));
+    }
+
+    /** A later pod of the old template has started with the new ConfigMaps and Secrets. */
+    private boolean isOld(GuardPod pod) {
+        return pod.template().equals(good.template())
+                && (pod.createdAt().isBefore(since) || change.configs().equals(good.configs()));
+    }
+
+    private Tally of(GuardPod pod) {
+        return Objects.requireNonNull(tallies.get(pod.uid()));
+    }
+}
