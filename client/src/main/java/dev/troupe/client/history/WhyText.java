@@ -29,6 +29,8 @@ public final class WhyText {
     /** @param now times are shown in its zone, and those of its day without a date */
     public static List<String> of(JsonNode response, ZonedDateTime now) {
         WhyText text = new WhyText(now);
+        text.guard(response.path("guard"));
+        text.differences(response.path("differences"));
         response.path("answers").forEach(text::answer);
         JsonNode predecessor = response.path("predecessor");
         if (predecessor.isObject()) {
@@ -46,6 +48,32 @@ public final class WhyText {
         return text.lines;
     }
 
+    private void guard(JsonNode guard) {
+        if (guard.isObject()) {
+            paragraph("A guarded rollout has failed (" + Json.text(guard, "reason") + "):");
+            add("  " + timeBefore(guard) + Json.text(guard, "message"));
+        }
+    }
+
+    private void differences(JsonNode differences) {
+        if (!differences.isEmpty()) {
+            paragraph("What differs from healthy pods:");
+        }
+        for (JsonNode difference : differences) {
+            String time = timeBefore(difference);
+            add("  " + time + Json.text(difference, "text"));
+            if (difference.has("undo")) {
+                add("  " + " ".repeat(time.length()) + "To undo that change: " + Json.text(difference, "undo"));
+            }
+        }
+    }
+
+    /** The column before a sentence; empty if that has no time. */
+    private String timeBefore(JsonNode sentence) {
+        String time = Json.text(sentence, "time");
+        return time.isEmpty() ? "" : time(time) + "  ";
+    }
+
     private void answer(JsonNode answer) {
         paragraph(Json.text(answer, "headline") + ':');
         List<JsonNode> steps = answer.path("steps").valueStream().toList();
@@ -60,7 +88,11 @@ public final class WhyText {
     }
 
     private String time(JsonNode row) {
-        ZonedDateTime at = Instant.parse(Json.text(row, "at")).atZone(now.getZone());
+        return time(Json.text(row, "at"));
+    }
+
+    private String time(String timestamp) {
+        ZonedDateTime at = Instant.parse(timestamp).atZone(now.getZone());
         return (at.toLocalDate().equals(now.toLocalDate()) ? TIME : DAY_AND_TIME).format(at);
     }
 

@@ -1,6 +1,8 @@
 package dev.troupe.history.why;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.JournalRows.Numbered;
@@ -128,6 +130,13 @@ record Explanation(
                 .put("uid", last.object().header().uid())
                 .put("exists", last.exists());
         json.putArray("answers").addAll(answers.stream().map(WhyAnswer::json).toList());
+        JsonNode guarded = Conditions.find(last.object().view(), "Guarded");
+        if (Family.isWorkload(last.key()) && Json.text(guarded, "status").equals("False")) {
+            json.putObject("guard")
+                    .put("reason", Json.text(guarded, "reason"))
+                    .put("message", Json.text(guarded, "message"))
+                    .put("time", Json.text(guarded, "lastTransitionTime"));
+        }
         if (predecessor != null) {
             json.putObject("predecessor")
                     .put("uid", predecessor.object().header().uid())

@@ -85,12 +85,15 @@ record PresentState(HistoryParts parts, UserInfo caller) {
         return object -> object.header().owners().stream().anyMatch(owner -> uids.contains(owner.uid()));
     }
 
+    boolean mayList(String resource, String namespace) {
+        return parts.authorizer().isAdministrator(caller)
+                || parts.authorizer().rolesAllow(caller, "list", resource, namespace, "");
+    }
+
     /** Objects in the namespace of another. */
     private Stream<StoredObject> list(String resource, StoredObject beside, Predicate<StoredObject> wanted) {
         String namespace = beside.key().namespace();
-        boolean allowed = parts.authorizer().isAdministrator(caller)
-                || parts.authorizer().rolesAllow(caller, "list", resource, namespace, "");
-        return allowed && !namespace.isEmpty()
+        return mayList(resource, namespace) && !namespace.isEmpty()
                 ? parts
                         .feed()
                         .list(FeedFilter.of(resource).inNamespace(namespace).matching(wanted))

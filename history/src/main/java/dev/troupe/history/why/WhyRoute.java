@@ -59,6 +59,9 @@ public final class WhyRoute implements HistoryRoute {
         });
         Explanation explanation = found.explanation();
         ObjectNode response = explanation.json();
+        new Differences(present, visible, revision)
+                .of(explanation.last())
+                .forEach(difference -> response.withArray("differences").add(difference.json()));
         parts.withMissing(response, 0, revision, resourcesOf(response, keys.getFirst()));
         if (!now) {
             response.put("revision", revision);

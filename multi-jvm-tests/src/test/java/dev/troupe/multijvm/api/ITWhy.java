@@ -3,6 +3,7 @@ package dev.troupe.multijvm.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
@@ -45,6 +46,30 @@ class ITWhy {
                 imagePullPolicy: Never
                 command: [sh, -c, 'trap "exit 3" TERM; sleep infinity & wait']
                 livenessProbe: {exec: {command: ["false"]}, periodSeconds: 1, failureThreshold: 1}
+            """;
+
+    private static final String CONFIGURED = """
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: conf}
+            data: {MODE: good}
+            ---
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec:
+              replicas: 2
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec:
+                  terminationGracePeriodSeconds: 1
+                  containers:
+                  - name: c
+                    image: "busybox:1.37"
+                    imagePullPolicy: Never
+                    command: [sh, -c, '[ $MODE = good ] && echo serving && exec sleep infinity']
+                    envFrom: [{configMapRef: {name: conf}}]
             """;
 
     private static List<String> pods(Workspace workspace) {
@@ -100,5 +125,29 @@ class ITWhy {
 
         workspace.kubectl().run("delete", "deploy/web", "--wait=false");
         awaitWhy(workspace, second, "the garbage collector deleted Pod", "kubernetes-admin deleted Deployment web");
+    }
+
+    @Test
+    void namesTheChangeOfAConfigMapThatANewPodCrashesWithAndItsUndo(ClusterUnderTest cluster, Workspace workspace) {
+        workspace.apply(CONFIGURED);
+        workspace.awaitTrue(() -> pods(workspace).size() == 2);
+        pods(workspace).forEach(pod -> workspace.awaitLogs("serving\n", pod));
+        workspace.kubectl().run("patch", "cm/conf", "-p", "{\"data\":{\"MODE\":\"bad\"}}");
+        workspace.kubectl().run("delete", "pod", pods(workspace).getFirst(), "--wait=false");
+
+        String question = "/troupe/why?namespace=" + workspace.namespace() + "&object=deploy/web";
+        JsonNode difference = await().atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> workspace.api().get(question).json().at("/differences/0"), JsonNode::isObject);
+        assertThat(difference.path("text").asText())
+                .contains("started after kubernetes-admin changed the key MODE of ConfigMap conf");
+
+        workspace.kubectl().run("label", "cm/conf", "later=kept");
+        String[] undo = (difference.path("undo").asText().replace("troupe ", "") + " --yes").split(" ");
+        CommandLineOfTroupe troupe = new CommandLineOfTroupe(cluster.directory());
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> troupe.run(undo));
+        JsonNode undone = workspace.get("configmaps/conf").json();
+        assertThat(undone.at("/data/MODE").asText()).isEqualTo("good");
+        assertThat(undone.at("/metadata/labels/later").asText()).isEqualTo("kept");
     }
 }

@@ -1,0 +1,76 @@
+package dev.troupe.history.why;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.journal.JournalEntry;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that a failing pod started with, and healthy pods did not.
+ *
+ * @param kind {@code ConfigMap}, {@code Secret}, {@code Image}, {@code Node} or {@code Template}
+ * @param subject equal for the same difference of several pods
+ * @param object what differs; null if that is no object
+ * @param change the row that made the difference; null if there is none
+ * @param undoable whether an undo of this row alone takes the difference away
+ */
+record Difference(
+        String kind,
+        String subject,
+        String text,
+        ComparedPod pod,
+        @Nullable ResourceKey object,
+        List<String> keys,
+        @Nullable JournalEntry change,
+        boolean undoable) {
+
+    /** Changes come before what nobody has changed, and later ones before earlier ones. */
+    static final Comparator<Difference> LIKELIEST_FIRST = Comparator.comparingLong(
+                    (Difference difference) -> difference.change == null ? 0 : -difference.change.revision())
+            .thenComparing(Difference::kind);
+
+    /** @param undoable whether the object still has what the row gave it, and had something better before */
+    static Difference ofChange(
+            String kind, String text, ComparedPod pod, List<String> keys, JournalEntry change, boolean undoable) {
+        return new Difference(
+                kind,
+                Long.toString(change.revision()),
+                text,
+                pod,
+                change.key(),
+                keys,
+                change,
+                // An undo leaves the writes of controllers alone.
+                undoable && Origin.of(change).isPerson());
+    }
+
+    /** The beginning of a command that undoes changes of an object. */
+    static String undo(ResourceKey key) {
+        return "troupe undo " + key.resource() + '/' + key.name() + " -n " + key.namespace();
+    }
+
+    ObjectNode json() {
+        ObjectNode json = Json.object().put("kind", kind).put("text", text).put("pod", pod.name());
+        if (object != null) {
+            json.put("resource", object.resource()).put("name", object.name());
+            if (!object.namespace().isEmpty()) {
+                json.put("namespace", object.namespace());
+            }
+        }
+        keys.forEach(key -> json.withArray("keys").add(key));
+        if (change != null) {
+            json.put("user", change.event().by().user())
+                    .put("time", change.event().at().toString())
+                    .put("revision", change.revision());
+            if (undoable) {
+                json.put(
+                        "undo", undo(change.key()) + " --since " + change.revision() + " --until " + change.revision());
+            }
+        }
+        return json;
+    }
+}

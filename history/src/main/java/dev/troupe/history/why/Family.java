@@ -1,0 +1,86 @@
+package dev.troupe.history.why;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.history.JournalRows.Numbered;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.ObjectHeader.Owner;
+import dev.troupe.protocol.object.StoredObject;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The pods of one workload, across its ReplicaSets or Jobs. These may be gone, so they are known by their names.
+ *
+ * @param kind the workload's kind; empty for a pod without a controller
+ */
+record Family(String namespace, String kind, String name) {
+    private static final Map<String, String> RESOURCES = Map.of(
+            "Deployment", Resources.DEPLOYMENTS,
+            "ReplicaSet", Resources.REPLICA_SETS,
+            "ReplicationController", Resources.REPLICATION_CONTROLLERS,
+            "StatefulSet", Resources.STATEFUL_SETS,
+            "DaemonSet", Resources.DAEMON_SETS,
+            "Job", Resources.JOBS,
+            "CronJob", Resources.CRON_JOBS);
+
+    /** Generated names keep this much of their prefix. */
+    private static final int MAX_PREFIX_CHARS = 58;
+
+    static boolean isWorkload(ResourceKey key) {
+        return RESOURCES.containsValue(key.resource());
+    }
+
+    /** The family of a pod or workload, as far up as the caller may see its owners. */
+    static Family of(StoredObject object, RowSearch rows, Predicate<JournalEntry> visible) {
+        String namespace = object.key().namespace();
+        if (isWorkload(object.key())) {
+            return controller(object)
+                    .filter(owner -> Set.of("Deployment", "CronJob").contains(owner.kind()))
+                    .map(owner -> new Family(namespace, owner.kind(), owner.name()))
+                    .orElse(new Family(namespace, object.kind(), object.key().name()));
+        }
+        Family owners = controller(object)
+                // The static pods of a node have nothing to do with each other.
+                .filter(owner -> !owner.kind().equals("Node"))
+                .map(owner -> new Family(namespace, owner.kind(), owner.name()))
+                .orElse(new Family(namespace, "", ""));
+        return owners.workload()
+                .flatMap(key -> rows.newest(key, Long.MAX_VALUE))
+                .map(Numbered::entry)
+                .filter(visible)
+                .map(owner -> of(owner.object(), rows, visible))
+                .orElse(owners);
+    }
+
+    /** Empty if there is no controller, or one of an unknown kind. */
+    Optional<ResourceKey> workload() {
+        return Optional.ofNullable(RESOURCES.get(kind)).map(resource -> new ResourceKey(resource, namespace, name));
+    }
+
+    /** Decides by a pod's key alone, before the pod is read. */
+    boolean mayHave(ResourceKey pod) {
+        String prefix = name + '-';
+        return pod.name().startsWith(prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_CHARS)));
+    }
+
+    boolean has(StoredObject pod) {
+        return controller(pod)
+                .filter(owner -> switch (kind + '/' + owner.kind()) {
+                    case "Deployment/ReplicaSet", "CronJob/Job" ->
+                        owner.name()
+                                .substring(0, Math.max(0, owner.name().lastIndexOf('-')))
+                                .equals(name);
+                    default -> owner.kind().equals(kind) && owner.name().equals(name);
+                })
+                .isPresent();
+    }
+
+    private static Optional<Owner> controller(StoredObject object) {
+        return object.header().owners().stream()
+                .filter(owner -> owner.controller() && !owner.name().isEmpty())
+                .findFirst();
+    }
+}
