@@ -100,8 +100,8 @@ record ComparedPod(StoredObject object) {
     }
 
     Instant lastStart() {
-        return containers()
-                .flatMap(container -> start(container).stream())
+        return ContainerRun.statuses(object)
+                .flatMap(status -> start(status).stream())
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
     }
@@ -128,12 +128,15 @@ record ComparedPod(StoredObject object) {
 
     /** The second in which the container's present or last run began; empty if none has, or the next one cannot. */
     Optional<Instant> start(String container) {
-        JsonNode status = status(container);
+        return start(status(container));
+    }
+
+    private static Optional<Instant> start(JsonNode status) {
         if (status.path("state").has("running")) {
             return time(status.path("state").path("running"), "startedAt");
         }
         JsonNode end = lastEnd(status);
-        return isBlocked(container) ? Optional.empty() : time(end, "startedAt").or(() -> time(end, "finishedAt"));
+        return isBlocked(status) ? Optional.empty() : time(end, "startedAt").or(() -> time(end, "finishedAt"));
     }
 
     /** The start of the run before the present one, if that has crashed. */
@@ -145,7 +148,10 @@ record ComparedPod(StoredObject object) {
 
     /** Whether the container waits in a way that a missing ConfigMap, Secret or key would explain. */
     boolean isBlocked(String container) {
-        JsonNode status = status(container);
+        return isBlocked(status(container));
+    }
+
+    private static boolean isBlocked(JsonNode status) {
         String reason = Json.text(status.path("state").path("waiting"), "reason");
         return reason.equals("CreateContainerConfigError")
                 || (BEFORE_START.contains(reason) && !lastEnd(status).isObject());

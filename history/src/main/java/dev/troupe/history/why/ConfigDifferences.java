@@ -32,47 +32,56 @@ final class ConfigDifferences {
     private record Got(Version version, boolean certain) {}
 
     /** What a peer got. */
-    private record Healthy(Peer peer, List<ConfigUse> uses, Got got) {}
+    private record Healthy(HealthyPeer peer, List<ConfigUse> uses, Got got) {}
 
-    private final Comparison comparison;
+    private final PodComparison comparison;
     private final ComparedPod pod;
     private final String container;
     private final List<ConfigUse> uses;
     private final ConfigVersions versions;
     private final List<Healthy> healthy = new ArrayList<>();
 
-    ConfigDifferences(Comparison comparison, String container, ResourceKey source, List<ConfigUse> uses) {
+    ConfigDifferences(PodComparison comparison, String container, ResourceKey source, List<ConfigUse> uses) {
         this.comparison = comparison;
         this.pod = comparison.pod();
         this.container = container;
         this.uses = uses;
         this.versions = comparison.sources().apply(source);
-        for (Peer peer : comparison.peers()) {
+        for (HealthyPeer peer : comparison.peers()) {
             List<ConfigUse> theirs = ConfigUse.of(peer.pod(), container).get(source);
             Optional<Instant> start = peer.pod().start(container);
             if (theirs != null && start.isPresent()) {
-                gotByHealthy(peer.pod(), start.get()).ifPresent(got -> healthy.add(new Healthy(peer, theirs, got)));
+                gotByHealthy(peer.pod(), start.get())
+                        .map(got -> existing(got, theirs))
+                        .ifPresent(got -> healthy.add(new Healthy(peer, theirs, got)));
             }
         }
     }
 
-    List<Difference> all() {
+    List<StartDifference> all() {
         if (pod.isBlocked(container)) {
             return versions.newest(row -> row.revision() <= comparison.revision())
                     .map(now -> compare(
                             new Got(now, true),
                             "cannot start",
-                            key -> isNeeded(key) && !now.values().containsKey(key)))
+                            key -> needs(uses, key) && !now.values().containsKey(key)))
                     .orElse(List.of());
         }
-        List<Difference> atStart = pod.start(container)
+        List<StartDifference> atStart = pod.start(container)
                 .flatMap(this::gotByFailing)
                 .map(got -> compare(got, "started", key -> !pod.isReady() || alsoCrashedWith(got.version(), key)))
                 .orElse(List.of());
         return atStart.isEmpty() ? reloaded() : atStart;
     }
 
-    private boolean isNeeded(String key) {
+    /** A pod that needs the object has had it, if only as an earlier one that is compacted. */
+    private Got existing(Got got, List<ConfigUse> theirs) {
+        return got.version().row() == null && needs(theirs, WHOLE)
+                ? new Got(versions.get(got.version().age() - 1).orElseThrow(), got.certain())
+                : got;
+    }
+
+    private static boolean needs(List<ConfigUse> uses, String key) {
         return uses.stream().anyMatch(use -> use.needs().contains(key));
     }
 
@@ -85,11 +94,11 @@ final class ConfigDifferences {
     }
 
     /** Files change in all running pods, so any pod that is still healthy clears such a change. */
-    private List<Difference> reloaded() {
+    private List<StartDifference> reloaded() {
         Instant failed = pod.readinessChanged();
         healthy.removeIf(other -> !other.peer().pod().uid().equals(pod.uid())
                 || !other.peer().pod().start(container).equals(pod.start(container)));
-        if (pod.isReady() || comparison.peers().stream().anyMatch(Peer::current)) {
+        if (pod.isReady() || comparison.peers().stream().anyMatch(HealthyPeer::current)) {
             return List.of();
         }
         return gotByFailing(failed)
@@ -128,7 +137,7 @@ final class ConfigDifferences {
     }
 
     /** One difference for each change that gave a suspect key its value. */
-    private List<Difference> compare(Got got, String verb, Predicate<String> suspect) {
+    private List<StartDifference> compare(Got got, String verb, Predicate<String> suspect) {
         Set<String> keys = new TreeSet<>(got.version().values().keySet());
         healthy.forEach(other -> keys.addAll(other.got().version().values().keySet()));
         keys.removeIf(key -> against(got.version(), key).isEmpty() || !suspect.test(key));
@@ -138,7 +147,7 @@ final class ConfigDifferences {
                     .ifPresent(origin -> byAge.computeIfAbsent(origin.age(), _ -> new ArrayList<>())
                             .add(key));
         }
-        List<Difference> differences = new ArrayList<>();
+        List<StartDifference> differences = new ArrayList<>();
         byAge.forEach((age, changed) -> differences.add(difference(
                 new Got(
                         versions.get(age).orElseThrow(),
@@ -166,7 +175,7 @@ final class ConfigDifferences {
         return key.equals(WHOLE) || uses.stream().anyMatch(use -> use.reads().test(key));
     }
 
-    private Difference difference(Got got, String verb, List<String> keys) {
+    private StartDifference difference(Got got, String verb, List<String> keys) {
         Version after = got.version();
         Version before = versions.get(after.age() + 1).orElseThrow();
         Version present = versions.get(0).orElseThrow();
@@ -183,7 +192,7 @@ final class ConfigDifferences {
         if (!holds) {
             text += "; it has been changed again since";
         } else if (!heals && good.exists() && good.row() != null && good.age() > after.age()) {
-            text += "; there were several changes in between, and " + Difference.undo(row.key()) + " --to "
+            text += "; there were several changes in between, and " + StartDifference.undo(row.key()) + " --to "
                     + good.row().revision() + " reverts them all";
         }
         List<String> named =
@@ -191,7 +200,7 @@ final class ConfigDifferences {
         // To undo a creation would delete the object, and a deleted Secret's content is usually gone.
         boolean reversible =
                 before.exists() && (after.exists() || !row.key().resource().equals(Resources.SECRETS));
-        return Difference.ofChange(row.object().kind(), text + '.', pod, named, row, holds && heals && reversible);
+        return StartDifference.ofChange(row.object().kind(), text + '.', pod, named, row, holds && heals && reversible);
     }
 
     /** What comes before the object's name: {@code changed the key MODE of }. */

@@ -2,6 +2,8 @@ package dev.troupe.history.why;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.JournalRows.Numbered;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.ObjectHeader.Owner;
@@ -10,13 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The pods of one workload, across its ReplicaSets or Jobs. These may be gone, so they are known by their names.
  *
  * @param kind the workload's kind; empty for a pod without a controller
+ * @param jobs the names of a CronJob's present Jobs, which somebody may have chosen
  */
-record Family(String namespace, String kind, String name) {
+record Family(String namespace, String kind, String name, Set<String> jobs) {
     private static final Map<String, String> RESOURCES = Map.of(
             "Deployment", Resources.DEPLOYMENTS,
             "ReplicaSet", Resources.REPLICA_SETS,
@@ -28,6 +33,10 @@ record Family(String namespace, String kind, String name) {
 
     /** Generated names keep this much of their prefix. */
     private static final int MAX_PREFIX_CHARS = 58;
+
+    private Family(String namespace, String kind, String name) {
+        this(namespace, kind, name, Set.of());
+    }
 
     static boolean isWorkload(ResourceKey key) {
         return RESOURCES.containsValue(key.resource());
@@ -55,6 +64,16 @@ record Family(String namespace, String kind, String name) {
                 .orElse(owners);
     }
 
+    Family withJobsIn(ChangeFeed feed) {
+        if (!kind.equals("CronJob")) {
+            return this;
+        }
+        FeedFilter own = FeedFilter.of(Resources.JOBS).inNamespace(namespace).matching(this::has);
+        Stream<String> names =
+                feed.list(own).objects().stream().map(job -> job.key().name());
+        return new Family(namespace, kind, name, names.collect(Collectors.toSet()));
+    }
+
     /** Empty if there is no controller, or one of an unknown kind. */
     Optional<ResourceKey> workload() {
         return Optional.ofNullable(RESOURCES.get(kind)).map(resource -> new ResourceKey(resource, namespace, name));
@@ -62,17 +81,20 @@ record Family(String namespace, String kind, String name) {
 
     /** Decides by a pod's key alone, before the pod is read. */
     boolean mayHave(ResourceKey pod) {
-        String prefix = name + '-';
-        return pod.name().startsWith(prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_CHARS)));
+        return Stream.concat(Stream.of(name), jobs.stream())
+                .map(owner -> owner + '-')
+                .anyMatch(prefix ->
+                        pod.name().startsWith(prefix.substring(0, Math.min(prefix.length(), MAX_PREFIX_CHARS))));
     }
 
-    boolean has(StoredObject pod) {
-        return controller(pod)
+    boolean has(StoredObject member) {
+        return controller(member)
                 .filter(owner -> switch (kind + '/' + owner.kind()) {
                     case "Deployment/ReplicaSet", "CronJob/Job" ->
-                        owner.name()
-                                .substring(0, Math.max(0, owner.name().lastIndexOf('-')))
-                                .equals(name);
+                        jobs.contains(owner.name())
+                                || owner.name()
+                                        .substring(0, Math.max(0, owner.name().lastIndexOf('-')))
+                                        .equals(name);
                     default -> owner.kind().equals(kind) && owner.name().equals(name);
                 })
                 .isPresent();

@@ -26,7 +26,7 @@ final class Lineage {
     private final RowSearch rows;
     private final Predicate<JournalEntry> visible;
     private final Duration patience;
-    private final List<Peer> peers = new ArrayList<>();
+    private final List<HealthyPeer> peers = new ArrayList<>();
     private long beginning;
 
     Lineage(RowSearch rows, Predicate<JournalEntry> visible, ComparedPod failing) {
@@ -43,7 +43,7 @@ final class Lineage {
         }
     }
 
-    List<Peer> peers() {
+    List<HealthyPeer> peers() {
         return peers;
     }
 
@@ -110,7 +110,7 @@ final class Lineage {
                 .anyMatch(
                         peer -> peer.pod().uid().equals(pod.uid()) && peer.pod().restarts() == pod.restarts());
         if (proven || (!known && peers.size() < MAX_UNPROVEN)) {
-            peers.add(new Peer(pod, proven, false));
+            peers.add(new HealthyPeer(pod, proven, false));
         }
         return proven;
     }

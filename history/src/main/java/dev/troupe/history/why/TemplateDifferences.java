@@ -22,12 +22,13 @@ final class TemplateDifferences {
 
     private TemplateDifferences() {}
 
-    static List<Difference> of(Comparison comparison, RowSearch rows, Predicate<JournalEntry> visible, Family family) {
+    static List<StartDifference> of(
+            PodComparison comparison, RowSearch rows, Predicate<JournalEntry> visible, Family family) {
         ComparedPod pod = comparison.pod();
-        Optional<Peer> newest = comparison.unlike(comparison.peers(), ComparedPod::template).stream()
+        Optional<HealthyPeer> newest = comparison.unlike(comparison.peers(), ComparedPod::template).stream()
                 .filter(peer -> comparison.creation(peer.pod()) < comparison.creation(pod))
                 .max(Comparator.comparingLong(peer -> comparison.creation(peer.pod())));
-        List<Difference> differences = new ArrayList<>();
+        List<StartDifference> differences = new ArrayList<>();
         if (newest.isEmpty() || family.workload().isEmpty()) {
             return differences;
         }
@@ -59,8 +60,8 @@ final class TemplateDifferences {
         return differences;
     }
 
-    private static Difference difference(
-            ComparedPod pod, Peer peer, JournalEntry before, JournalEntry change, JournalEntry present) {
+    private static StartDifference difference(
+            ComparedPod pod, HealthyPeer peer, JournalEntry before, JournalEntry change, JournalEntry present) {
         JsonNode old = before.object().view();
         JsonNode changed = change.object().view();
         boolean holds = present.exists()
@@ -71,7 +72,7 @@ final class TemplateDifferences {
         String text = "Pod " + pod.name() + " was created after " + Sentences.actor(change, null) + ' '
                 + ChangeSentence.of(old, changed, Sentences.name(change.object())) + ", while " + peer.nameBeside(pod)
                 + " has the template from before that" + (holds ? "." : "; it has been changed again since.");
-        return Difference.ofChange("Template", text, pod, List.of(), change, holds);
+        return StartDifference.ofChange("Template", text, pod, List.of(), change, holds);
     }
 
     /** Whether all that a change has set is still so. */

@@ -59,7 +59,7 @@ public final class WhyRoute implements HistoryRoute {
         });
         Explanation explanation = found.explanation();
         ObjectNode response = explanation.json();
-        new Differences(present, visible, revision)
+        new StartDifferences(present, visible, revision)
                 .of(explanation.last())
                 .forEach(difference -> response.withArray("differences").add(difference.json()));
         parts.withMissing(response, 0, revision, resourcesOf(response, keys.getFirst()));

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what happens in one namespace both to a server's present and to its history, at a time that the test moves on. */
@@ -101,7 +102,11 @@ final class Incident {
     long delete(String user, String resource, String name) {
         ResourceKey key = new ResourceKey(resource, namespace, name);
         server.cluster.erase(key);
-        return row(ChangeType.DELETED, user, null, present.remove(key).at(server.cluster.head()));
+        return row(
+                ChangeType.DELETED,
+                user,
+                null,
+                Objects.requireNonNull(present.remove(key)).at(server.cluster.head()));
     }
 
     private long row(ChangeType type, String user, @Nullable Cause cause, StoredObject object) {
@@ -128,8 +133,7 @@ final class Incident {
         private int runs;
 
         private Pod(String name, @Nullable Cause cause) {
-            String controller =
-                    owner.isEmpty() ? "kind: ReplicaSet, name: web-" + hash : "kind: " + owner + ", name: web";
+            String controller = owner.isEmpty() ? "kind: ReplicaSet, name: web-" + hash : owner;
             pod = object(
                     "v1",
                     "Pod",

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Finds what the failing pods of a pod or workload started with, and their healthy peers did not (docs/history/why.md). The
  * journal has few connections, so no look-up happens inside another.
  */
-final class Differences {
+final class StartDifferences {
     private static final int MAX_FAILING = 3;
     private static final int MAX_SIBLINGS = 6;
     private static final int MAX_DIFFERENCES = 8;
@@ -44,7 +44,7 @@ final class Differences {
     private final long revision;
 
     /** @param revision the state that is explained; {@link Long#MAX_VALUE} for the present */
-    Differences(PresentState present, VisiblePast past, long revision) {
+    StartDifferences(PresentState present, VisiblePast past, long revision) {
         this.parts = present.parts();
         this.present = present;
         this.past = past;
@@ -57,10 +57,10 @@ final class Differences {
      *
      * @param revision the last one at which it was there
      */
-    private record Failure(ComparedPod pod, long revision, List<Peer> peers) {}
+    private record Failure(ComparedPod pod, long revision, List<HealthyPeer> peers) {}
 
     /** @param last the last row of the object that is explained */
-    List<Difference> of(JournalEntry last) {
+    List<StartDifference> of(JournalEntry last) {
         boolean isPod = last.key().resource().equals(Resources.PODS);
         if (!isPod && !(Family.isWorkload(last.key()) && last.exists())) {
             return List.of();
@@ -72,7 +72,7 @@ final class Differences {
         if (isPod && named.isEmpty()) {
             return List.of();
         }
-        Family family = lookUp(rows -> Family.of(last.object(), rows, visible));
+        Family family = lookUp(rows -> Family.of(last.object(), rows, visible)).withJobsIn(parts.feed());
         List<ComparedPod> pods = pods(family, revision);
         List<ComparedPod> failing = Stream.concat(
                         named.map(Failure::pod).stream(),
@@ -82,7 +82,7 @@ final class Differences {
                                                 .equals(last.object().header().uid())))
                 .toList();
         List<Failure> failures = named.map(List::of).orElseGet(() -> worst(failing, last.object(), family));
-        List<Difference> found = new ArrayList<>();
+        List<StartDifference> found = new ArrayList<>();
         for (Failure failure : failures) {
             List<ComparedPod> healthy = healthy(pods, failure.pod(), now);
             addPeers(failure, healthy, family);
@@ -94,7 +94,7 @@ final class Differences {
         Set<String> subjects = new HashSet<>();
         return found.stream()
                 .filter(difference -> onlyNodes || !difference.kind().equals("Node"))
-                .sorted(Difference.LIKELIEST_FIRST)
+                .sorted(StartDifference.LIKELIEST_FIRST)
                 .filter(difference -> subjects.add(difference.subject()))
                 .limit(MAX_DIFFERENCES)
                 .toList();
@@ -155,8 +155,8 @@ final class Differences {
 
     private void addPeers(Failure failure, List<ComparedPod> healthy, Family family) {
         ComparedPod pod = failure.pod();
-        List<Peer> peers = failure.peers();
-        few(healthy, pod).forEach(sibling -> peers.add(new Peer(sibling, true, !sibling.hasSucceeded())));
+        List<HealthyPeer> peers = failure.peers();
+        few(healthy, pod).forEach(sibling -> peers.add(new HealthyPeer(sibling, true, !sibling.hasSucceeded())));
         Lineage lineage = lookUp(rows -> new Lineage(rows, visible, pod));
         peers.addAll(lineage.peers());
         // A rollout records no predecessor, and may have removed all old pods.
@@ -167,7 +167,7 @@ final class Differences {
             List<ComparedPod> earlier = change.map(row -> healthy(
                             pods(family, row.revision() - 1), pod, row.event().at()))
                     .orElse(List.of());
-            few(earlier, pod).forEach(old -> peers.add(new Peer(old, true, false)));
+            few(earlier, pod).forEach(old -> peers.add(new HealthyPeer(old, true, false)));
             if (!earlier.isEmpty()) {
                 return;
             }
@@ -197,7 +197,7 @@ final class Differences {
                 .filter(row -> row.type() != ChangeType.CREATED && visible.test(row));
     }
 
-    private List<Difference> compare(
+    private List<StartDifference> compare(
             RowSearch rows,
             Failure failure,
             Family family,
@@ -210,13 +210,13 @@ final class Differences {
         Map<ResourceKey, ConfigVersions> sources = new HashMap<>();
         Map<String, Long> creations = new HashMap<>();
         RowSearch ofPods = rows.anew();
-        Comparison comparison = new Comparison(
+        PodComparison comparison = new PodComparison(
                 failure.pod(),
                 failure.peers(),
                 failure.revision(),
                 source -> sources.computeIfAbsent(source, key -> new ConfigVersions(rows, visible, key)),
                 pod -> creations.computeIfAbsent(pod.uid(), _ -> creation(ofPods, pod)));
-        List<Difference> found = new ArrayList<>(comparison.configuration());
+        List<StartDifference> found = new ArrayList<>(comparison.configuration());
         found.addAll(TemplateDifferences.of(comparison, rows.anew(), visible, family));
         found.addAll(comparison.images());
         comparison.node(failing, healthy, now).ifPresent(found::add);

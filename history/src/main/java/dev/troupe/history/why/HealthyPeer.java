@@ -6,7 +6,7 @@ package dev.troupe.history.why;
  * @param proven whether it clears all that it started with. A run that soon failed too does not
  * @param current whether the pod is still in this state
  */
-record Peer(ComparedPod pod, boolean proven, boolean current) {
+record HealthyPeer(ComparedPod pod, boolean proven, boolean current) {
 
     /** The peer in a sentence about the failing pod. */
     String nameBeside(ComparedPod failing) {

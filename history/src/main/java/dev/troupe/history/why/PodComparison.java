@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param sources the versions of a ConfigMap or Secret
  * @param creations the revision at which a pod was created; 0 if that is not known
  */
-record Comparison(
+record PodComparison(
         ComparedPod pod,
-        List<Peer> peers,
+        List<HealthyPeer> peers,
         long revision,
         Function<ResourceKey, ConfigVersions> sources,
         ToLongFunction<ComparedPod> creations) {
@@ -32,7 +32,7 @@ record Comparison(
         return creations.applyAsLong(of);
     }
 
-    List<Difference> configuration() {
+    List<StartDifference> configuration() {
         return pod.containers()
                 .limit(MAX_CONTAINERS)
                 .flatMap(container -> ConfigUse.of(pod, container).entrySet().stream()
@@ -43,27 +43,27 @@ record Comparison(
     }
 
     /** Another image under the same name. Another name is a change of the template. */
-    List<Difference> images() {
-        List<Difference> differences = new ArrayList<>();
+    List<StartDifference> images() {
+        List<StartDifference> differences = new ArrayList<>();
         if (pod.isReady() && pod.restarts() < 2) {
             return differences; // the status does not tell which image has crashed
         }
         for (String container : pod.containers().limit(MAX_CONTAINERS).toList()) {
             String image = Json.text(pod.spec(container), "image");
             String id = digest(pod, container);
-            List<Peer> alike = peers.stream()
+            List<HealthyPeer> alike = peers.stream()
                     .filter(peer ->
                             Json.text(peer.pod().spec(container), "image").equals(image)
                                     && !digest(peer.pod(), container).isEmpty()
                                     && !id.isEmpty())
                     .toList();
-            for (Peer peer : unlike(alike, other -> digest(other, container)).stream()
+            for (HealthyPeer peer : unlike(alike, other -> digest(other, container)).stream()
                     .limit(1)
                     .toList()) {
                 String text = "Pod " + pod.name() + " started with the image " + image + " as " + id + ", while "
                         + peer.nameBeside(pod) + " started with " + digest(peer.pod(), container)
                         + " under the same name.";
-                differences.add(new Difference("Image", id, text, pod, null, List.of(), null, false));
+                differences.add(new StartDifference("Image", id, text, pod, null, List.of(), null, false));
             }
         }
         return differences;
@@ -75,9 +75,9 @@ record Comparison(
     }
 
     /** The peers that differ from the pod in something; none if a proven one is like it. */
-    List<Peer> unlike(List<Peer> among, Function<ComparedPod, String> property) {
-        Predicate<Peer> same = peer -> property.apply(peer.pod()).equals(property.apply(pod));
-        return among.stream().anyMatch(same.and(Peer::proven))
+    List<HealthyPeer> unlike(List<HealthyPeer> among, Function<ComparedPod, String> property) {
+        Predicate<HealthyPeer> same = peer -> property.apply(peer.pod()).equals(property.apply(pod));
+        return among.stream().anyMatch(same.and(HealthyPeer::proven))
                 ? List.of()
                 : among.stream().filter(same.negate()).toList();
     }
@@ -88,7 +88,7 @@ record Comparison(
      * @param failing all pods of the workload that fail
      * @param healthy all that are healthy
      */
-    Optional<Difference> node(List<ComparedPod> failing, List<ComparedPod> healthy, Instant now) {
+    Optional<StartDifference> node(List<ComparedPod> failing, List<ComparedPod> healthy, Instant now) {
         String node = pod.node();
         Predicate<ComparedPod> here = other -> other.node().equals(node);
         long elsewhere = healthy.stream()
@@ -102,7 +102,7 @@ record Comparison(
                 || elsewhere == 0
                 || elsewhere + failing.size() < 3
                 || !failing.stream().allMatch(here)
-                || Stream.concat(healthy.stream(), peers.stream().map(Peer::pod))
+                || Stream.concat(healthy.stream(), peers.stream().map(HealthyPeer::pod))
                         .anyMatch(here)) {
             return Optional.empty();
         }
@@ -111,6 +111,6 @@ record Comparison(
                 + " on node " + node + ", while the pods of the same template on "
                 + (elsewhere == 1 ? "another node" : elsewhere + " other nodes") + " are healthy.";
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, node);
-        return Optional.of(new Difference("Node", node, text, pod, key, List.of(), null, false));
+        return Optional.of(new StartDifference("Node", node, text, pod, key, List.of(), null, false));
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What {@code why} blames for a failing pod, and what it does not. {@code ITWhy} runs the undo that it prints. */
-final class DifferencesTest {
+final class StartDifferencesTest {
     private static final int HOUR = 3600;
     private static final Instant BEGIN = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private static final AtomicReference<Instant> NOW = new AtomicReference<>(BEGIN);
@@ -194,6 +194,18 @@ final class DifferencesTest {
     }
 
     @Test
+    void comparesWithAPodThatIsOlderThanTheHistory() throws Exception {
+        healthy("web-a");
+        long compacted = shop.delete("alice", Resources.CONFIG_MAPS, "conf");
+        shop.config("alice", "MODE: good, OTHER: a");
+        server.history.entries.removeIf(row -> row.revision() <= compacted);
+        change("MODE: bad, OTHER: a");
+        shop.pod("web-b").crashesAfter(1);
+
+        assertThat(texts("pod/web-b")).containsExactly(blame("web-b", "the healthy Pod web-a"));
+    }
+
+    @Test
     void ordersAChangeAndAStartOfOneSecondByTheirRevisionsOrSaysThatItCannot() throws Exception {
         shop.pod("web-a").starts(true);
         Incident.Pod early = shop.pod("web-b");
@@ -256,7 +268,7 @@ final class DifferencesTest {
 
     @Test
     void namesTheTemplatesChangeAfterTheOldPodsAreGoneAndLooksPastARestart() throws Exception {
-        shop.owner = "DaemonSet";
+        shop.owner = "kind: DaemonSet, name: web";
         shop.workload("DaemonSet", "image: app");
         healthy("web-a");
         long revision = shop.workload("DaemonSet", "image: broken");
@@ -275,14 +287,16 @@ final class DifferencesTest {
     }
 
     @Test
-    void comparesAJobsPodWithOneThatHasSucceeded() throws Exception {
-        shop.owner = "Job";
-        shop.write("alice", null, shop.object("batch/v1", "Job", "web", "", ""));
+    void comparesAJobWithAnEarlierOneOfItsCronJob() throws Exception {
+        String owned = ", ownerReferences: [{kind: CronJob, name: web, controller: true}]";
+        shop.write("alice", null, shop.object("batch/v1", "Job", "manual", owned, ""));
+        shop.owner = "kind: Job, name: web-29000000";
         shop.pod("web-a").starts(true).ends("Succeeded", 0);
         change("MODE: bad, OTHER: a");
-        shop.pod("web-b").starts(true).ends("Failed", 1);
+        shop.owner = "kind: Job, name: manual, uid: u-manual";
+        shop.pod("manual-b").starts(true).ends("Failed", 1);
 
-        assertThat(texts("job/web")).containsExactly(blame("web-b", "the healthy Pod web-a"));
+        assertThat(texts("job/manual")).containsExactly(blame("manual-b", "the healthy Pod web-a"));
     }
 
     @Test

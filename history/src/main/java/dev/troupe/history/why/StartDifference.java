@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param change the row that made the difference; null if there is none
  * @param undoable whether an undo of this row alone takes the difference away
  */
-record Difference(
+record StartDifference(
         String kind,
         String subject,
         String text,
@@ -29,14 +29,14 @@ record Difference(
         boolean undoable) {
 
     /** Changes come before what nobody has changed, and later ones before earlier ones. */
-    static final Comparator<Difference> LIKELIEST_FIRST = Comparator.comparingLong(
-                    (Difference difference) -> difference.change == null ? 0 : -difference.change.revision())
-            .thenComparing(Difference::kind);
+    static final Comparator<StartDifference> LIKELIEST_FIRST = Comparator.comparingLong(
+                    (StartDifference difference) -> difference.change == null ? 0 : -difference.change.revision())
+            .thenComparing(StartDifference::kind);
 
     /** @param undoable whether the object still has what the row gave it, and had something better before */
-    static Difference ofChange(
+    static StartDifference ofChange(
             String kind, String text, ComparedPod pod, List<String> keys, JournalEntry change, boolean undoable) {
-        return new Difference(
+        return new StartDifference(
                 kind,
                 Long.toString(change.revision()),
                 text,
