@@ -91,14 +91,15 @@ final class TemplateDifferences {
                         .allMatch(field -> holds(before.path(field), after.path(field), present.path(field)));
     }
 
-    /** Without the mark of {@code kubectl rollout restart}, which replaces pods but gives them nothing new. */
+    /** Without the marks of restarts, which replace pods but give them nothing new. */
     private static JsonNode template(JsonNode workload) {
         JsonNode spec = workload.path("spec");
         JsonNode template = (spec.has("jobTemplate") ? spec.path("jobTemplate").path("spec") : spec)
                 .path("template")
                 .deepCopy();
         if (template instanceof ObjectNode object) {
-            Json.child(Json.child(object, "metadata"), "annotations").remove("kubectl.kubernetes.io/restartedAt");
+            Json.child(Json.child(object, "metadata"), "annotations")
+                    .remove(List.of("kubectl.kubernetes.io/restartedAt", "troupe.dev/restarted-for"));
         }
         return template;
     }

@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,8 +73,8 @@ final class GuardUndo {
         this.author = author;
     }
 
-    /** The guard's next state. */
-    CompletionStage<Guarding> run() {
+    /** @param last whether to give up after any failure */
+    CompletionStage<Guarding> run(boolean last) {
         Hold hold = RolloutHolds.begin(context.feed(), workload);
         return ports.lookUp(rows -> plan(new GuardHistory(rows)))
                 .thenCompose(plan -> plan.overtaken()
@@ -87,7 +88,8 @@ final class GuardUndo {
                                 .thenApply(_ -> GuardSteps.undone(guard, watched, sentence, result(), hold, now())))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Failures.cause(failure);
-                    boolean lasting = cause instanceof GuardReversal.Impossible
+                    boolean lasting = last
+                            || cause instanceof GuardReversal.Impossible
                             || (cause instanceof ApiException refusal && FINAL.contains(refusal.code()));
                     return lasting
                             ? CompletableFuture.completedFuture(
@@ -158,16 +160,19 @@ final class GuardUndo {
                 });
     }
 
-    /** The failing pods, unless the workload's controller replaces them. */
+    /** The failing pods that the workload's controller would leave. A StatefulSet waits for one that has stopped being ready. */
     private List<ResourceKey> podsToReplace() {
-        return guard.watchesTemplate() && workload.replacesPods()
-                ? List.of()
-                : sentence.pods().keySet().stream()
-                        .sorted()
-                        .map(name ->
-                                new ResourceKey(Resources.PODS, workload.key().namespace(), name))
-                        .filter(pod -> ports.allows(author(), "delete", pod))
-                        .toList();
+        boolean rolls = guard.watchesTemplate() && workload.replacesPods();
+        Predicate<ResourceKey> blocks = pod -> workload.key().resource().equals(Resources.STATEFUL_SETS)
+                && context.feed()
+                        .find(pod)
+                        .filter(found -> !found.asPod().status().isReady())
+                        .isPresent();
+        return sentence.pods().keySet().stream()
+                .sorted()
+                .map(name -> new ResourceKey(Resources.PODS, workload.key().namespace(), name))
+                .filter(pod -> (!rolls || blocks.test(pod)) && ports.allows(author(), "delete", pod))
+                .toList();
     }
 
     private CompletionStage<?> delete(ResourceKey pod) {
@@ -186,13 +191,14 @@ final class GuardUndo {
 
     /** The good setup with the later edits that were kept, and with what admission has made of the writes. */
     private Setup result() {
-        Map<String, String> configs = new TreeMap<>(guard.good().configs());
-        watched.seen().configs().forEach((name, digest) -> {
-            if (!digest.equals(watched.change().configs().get(name))
-                    || ConfigContent.ABSENT.equals(configs.get(name))) {
-                configs.replace(name, digest);
-            }
-        });
+        Map<String, String> configs = new TreeMap<>(
+                guard.good().withEdits(watched.change(), watched.seen()).configs());
+        watched.seen().configs().forEach((name, digest) -> configs.replace(name, ConfigContent.ABSENT, digest));
+        configs.keySet()
+                .removeIf(name -> context.feed()
+                        .find(ConfigContent.key(workload.key().namespace(), name))
+                        .filter(GuardSetting::isOff)
+                        .isPresent());
         Setup result = new Setup(guard.good().template(), guard.good().declared(), configs);
         for (StoredObject written : results) {
             if (written.key().equals(workload.key())) {

@@ -226,7 +226,7 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
             author = ofNamespace.author();
         }
         return new GuardUndo(context, ports, workload, guard, author == null ? null : author.user())
-                .run()
+                .run(memory(workload.key()).isLastAttempt())
                 .thenCompose(next -> {
                     // The pods of the old template have started with the old values.
                     Map<String, String> running = new TreeMap<>(notes.running());

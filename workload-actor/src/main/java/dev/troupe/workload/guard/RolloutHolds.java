@@ -24,7 +24,7 @@ final class RolloutHolds {
     static Hold begin(ChangeFeed feed, GuardedWorkload workload) {
         String release = workload.object().metadata().annotation("meta.helm.sh/release-name");
         FeedFilter pending = FeedFilter.of(Resources.SECRETS)
-                .inNamespace(workload.key().namespace())
+                .inNamespace(releaseNamespace(workload))
                 .matching(secret -> release.equals(secret.header().labels().get("name")) && isPending(secret));
         return new Hold(
                 feed.list(pending).objects().stream()
@@ -39,9 +39,16 @@ final class RolloutHolds {
             return age.abs().compareTo(USUAL) < 0 && hold.applied().equals(applied(workload));
         }
         return age.abs().compareTo(FOR_HELM) < 0
-                && feed.find(new ResourceKey(Resources.SECRETS, workload.key().namespace(), hold.release()))
+                && feed.find(new ResourceKey(Resources.SECRETS, releaseNamespace(workload), hold.release()))
                         .filter(RolloutHolds::isPending)
                         .isPresent();
+    }
+
+    private static String releaseNamespace(GuardedWorkload workload) {
+        return workload.object()
+                .metadata()
+                .annotations()
+                .getOrDefault("meta.helm.sh/release-namespace", workload.key().namespace());
     }
 
     private static boolean isPending(StoredObject secret) {

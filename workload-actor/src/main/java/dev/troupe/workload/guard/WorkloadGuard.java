@@ -30,11 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What the controller knows in memory about one workload, and the steps that need it. */
 final class WorkloadGuard {
+    private static final int UNDO_ATTEMPTS = 20;
+
     private final Controller.Context context;
     private final GuardPorts ports;
     private final Map<ResourceKey, Digested> digests = new HashMap<>();
     private @Nullable GuardedWorkload beforeTemplateChange;
     private long templateChange;
+    private long knownTemplateChange;
+    private int undoAttempts;
     private String referencesOf = "";
     private SortedSet<ResourceKey> references = new TreeSet<>();
     private @Nullable Instant restartDue;
@@ -42,7 +46,7 @@ final class WorkloadGuard {
 
     private record Digested(long revision, String digest) {}
 
-    private record Observation(Setup good, Setup seen, RolloutEvidence evidence, ProxyPoll proxies) {}
+    private record Observation(RolloutEvidence evidence, ProxyPoll proxies) {}
 
     /**
      * @param running the next value of {@link GuardNotes#running}
@@ -130,13 +134,20 @@ final class WorkloadGuard {
             GuardedWorkload workload, GuardSetting setting, @Nullable Guarding before, long revision, Instant now) {
         Setup present = setup(workload);
         // The annotation may have come with the change.
-        GuardedWorkload earlier = before == null ? beforeTemplateChange : null;
-        Guarding armed = GuardSteps.armed(before, setting, earlier == null ? present : setup(earlier), now);
+        GuardedWorkload earlier = templateChange > knownTemplateChange ? beforeTemplateChange : null;
+        knownTemplateChange = before == null ? knownTemplateChange : templateChange;
+        undoAttempts = 0;
+        Guarding armed =
+                GuardSteps.armed(before, setting, before != null || earlier == null ? present : setup(earlier), now);
         Duration window = setting.window();
         if (window == null) {
             return armed;
         }
-        Guarding guard = GuardSteps.notice(armed, present, template -> isSick(workload, template, window, now), now);
+        Guarding guard = GuardSteps.notice(
+                GuardSteps.settle(armed, window, now),
+                present,
+                template -> isSick(workload, template, window, now),
+                now);
         if (guard.hold() instanceof Hold hold) {
             Duration age = Duration.between(Instant.ofEpochMilli(guard.report().at()), now);
             guard = RolloutHolds.lasts(hold, age, context.feed(), workload) ? guard : guard.released();
@@ -145,12 +156,8 @@ final class WorkloadGuard {
             observation = null;
             return guard;
         }
-        if (observation == null
-                || !observation.good().equals(guard.good())
-                || !observation.seen().equals(watched.seen())) {
+        if (observation == null || !observation.evidence().follows(guard.good(), watched)) {
             observation = new Observation(
-                    guard.good(),
-                    watched.seen(),
                     new RolloutEvidence(guard.good(), watched),
                     new ProxyPoll(ports, context.feed(), workload.key().namespace()));
         }
@@ -161,7 +168,16 @@ final class WorkloadGuard {
                         window,
                         observation.proxies().latest(now),
                         now);
-        return GuardSteps.judge(guard, watched, finding, revision, now);
+        if (restartDue != null && !guard.watchesTemplate()) {
+            return guard; // the restart belongs to this change
+        }
+        return GuardSteps.judge(
+                guard, watched, finding, revision, () -> RolloutHolds.begin(context.feed(), workload), now);
+    }
+
+    /** Counts an attempt to carry out a sentence. The pauses between all attempts add up to about six minutes. */
+    boolean isLastAttempt() {
+        return ++undoAttempts >= UNDO_ATTEMPTS;
     }
 
     /** The guard is off, so a later one must not go back to an earlier template. */

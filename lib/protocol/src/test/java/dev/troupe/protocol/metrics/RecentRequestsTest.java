@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class RecentRequestsTest {
 
         seconds += 280;
         recent.count("shop/web", POD, false);
-        assertThat(recent.of("shop").get(POD).requests(0, RequestCounts.PERIODS))
+        assertThat(Objects.requireNonNull(recent.of("shop").get(POD)).requests(0, RequestCounts.PERIODS))
                 .isEqualTo(3);
         seconds += 300;
         recent.count("shopping/web", POD, false);

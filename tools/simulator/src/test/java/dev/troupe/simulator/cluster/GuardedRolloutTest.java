@@ -149,6 +149,74 @@ class GuardedRolloutTest {
 
         assertThat(image()).isEqualTo("errors:2");
         assertThat(reason()).isEqualTo("Reapplied");
+        assertThat(Conditions.isTrue(web(), "Progressing")).isFalse();
+    }
+
+    @Test
+    void aSecretThatIsMarkedInTimeStays() {
+        deploy(GUARD, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        setImage("errors:2");
+        pass(14);
+        patch(SECRET, "{\"metadata\":{\"annotations\":{\"troupe.dev/guard\":\"false\"}}}");
+        pass(90);
+
+        assertThat(reason()).isEqualTo("Undone");
+        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
+    }
+
+    @Test
+    void theContentOfADeletedSecretDoesNotComeBack() {
+        deploy(GUARD + ',' + RESTART, "server:1");
+        cluster.users().delete(SECRET, "Background");
+        pass(1);
+        create(
+                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"app\",\"namespace\":\"default\"},\"stringData\":{\"P\":\"bad-2\"}}");
+        pass(90);
+
+        assertThat(message()).contains("cannot be undone: the earlier Secret app was deleted");
+    }
+
+    @Test
+    void anOldRotationDuringAPauseIsNoPartOfTheNextChange() {
+        deploy(GUARD, "server:1");
+        patch(WEB, "{\"spec\":{\"paused\":true}}");
+        setImage("server:2");
+        pass(20);
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        pass(200);
+        setImage("errors:3");
+        patch(WEB, "{\"spec\":{\"paused\":false}}");
+        pass(90);
+
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
+    }
+
+    @Test
+    void steadyEditsDoNotKeepAWatchFromEnding() {
+        deploy(GUARD, "server:1");
+        setImage("server:2");
+        for (int i = 2; i < 7; i++) {
+            pass(20);
+            patch(CONFIG, "{\"data\":{\"A\":\"" + i + "\"}}");
+        }
+
+        assertThat(isObserved()).isTrue();
+    }
+
+    @Test
+    void aPodWithoutANodeSaysNothingAboutAConfigMap() {
+        deploy(GUARD, "server:1");
+        cluster.workers()
+                .forEach(worker -> patch(
+                        ResourceKey.clusterScoped(Resources.NODES, worker.name()),
+                        "{\"spec\":{\"unschedulable\":true}}"));
+        patch(CONFIG, "{\"data\":{\"A\":\"2\"}}");
+        patch(WEB, "{\"spec\":{\"replicas\":4}}");
+        pass(120);
+
+        assertThat(message()).endsWith("stays. No pod has started with it.");
     }
 
     @ParameterizedTest

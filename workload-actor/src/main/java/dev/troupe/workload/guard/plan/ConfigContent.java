@@ -46,7 +46,7 @@ public final class ConfigContent {
         return key.resource() + '/' + key.name();
     }
 
-    static ResourceKey key(String namespace, String name) {
+    public static ResourceKey key(String namespace, String name) {
         int slash = name.indexOf('/');
         return new ResourceKey(name.substring(0, slash), namespace, name.substring(slash + 1));
     }

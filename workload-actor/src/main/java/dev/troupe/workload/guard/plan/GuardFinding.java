@@ -7,7 +7,8 @@ public sealed interface GuardFinding {
     /** The watch goes on. The fields are those of {@link GuardNotes.Watched}. */
     record Open(boolean sound, int oldErrorPercent) implements GuardFinding {}
 
-    record Passed() implements GuardFinding {}
+    /** @param tried whether a pod has started with the change */
+    record Passed(boolean tried) implements GuardFinding {}
 
     /** The time is over without a verdict. */
     record Unclear(String why) implements GuardFinding {}

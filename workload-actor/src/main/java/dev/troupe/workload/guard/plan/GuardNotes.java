@@ -5,6 +5,7 @@ import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,15 @@ public record GuardNotes(
             return new Setup(workload.templateHash(), workload.declaredHash(), configs);
         }
 
+        /** This setup with what has been edited between two others. */
+        public Setup withEdits(Setup before, Setup after) {
+            Map<String, String> edited = new TreeMap<>(configs);
+            edited.replaceAll((name, digest) -> Objects.equals(before.configs.get(name), after.configs.get(name))
+                    ? digest
+                    : after.configs.getOrDefault(name, digest));
+            return new Setup(template, declared, edited);
+        }
+
         /** What identifies the change from an earlier setup, if a tool applies it again. */
         List<String> partsSince(Setup earlier) {
             List<String> parts = new ArrayList<>();
@@ -66,12 +76,18 @@ public record GuardNotes(
      * @param change what an undo takes back
      * @param seen the same with later edits of ConfigMaps and Secrets, which an undo keeps
      * @param since in milliseconds of the epoch
+     * @param edited when the first of the later edits came, likewise
      * @param sick the old pods were in trouble when it began
      * @param sound it is rolled out, and nothing speaks against it so far
      * @param oldErrorPercent the highest share of failed requests that the old pods have had
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Watched(Setup change, Setup seen, long since, boolean sick, boolean sound, int oldErrorPercent) {}
+    public record Watched(
+            Setup change, Setup seen, long since, long edited, boolean sick, boolean sound, int oldErrorPercent) {
+        Watched with(Setup otherChange, Setup otherSeen, long otherEdited) {
+            return new Watched(otherChange, otherSeen, since, otherEdited, sick, sound, oldErrorPercent);
+        }
+    }
 
     /**
      * An undo that is decided and not complete.

@@ -39,6 +39,13 @@ public record GuardPod(StoredObject object, String template, boolean excused) {
         return status().isReady();
     }
 
+    /** Whether it waits for a node or an image, and so has not read any ConfigMap or Secret. */
+    boolean waitsForPlaceOrImage() {
+        return object.header().nodeName().isEmpty()
+                || status().allContainerStatuses().stream()
+                        .anyMatch(container -> container.waitingReason().contains("Image"));
+    }
+
     List<String> addresses() {
         return status().podIPs();
     }

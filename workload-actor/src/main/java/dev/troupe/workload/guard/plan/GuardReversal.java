@@ -95,12 +95,19 @@ public final class GuardReversal {
         JournalEntry present = newest(key);
         String changed = change.configs().get(name); // null if the new template does not use it
         if (valuesSinceVerdict(key, GuardReversal::digest).size() > 1
-                || (present.exists() && (changed == null || changed.equals(ConfigContent.ABSENT)))) {
+                || (present.exists()
+                        && (GuardSetting.isOff(present.object())
+                                || changed == null
+                                || changed.equals(ConfigContent.ABSENT)))) {
             return Optional.empty();
         }
         String text = ConfigContent.text(name);
-        if (!present.exists() && key.resource().equals(Resources.SECRETS)) {
-            throw new Impossible("the old pods need " + text + ", which was deleted.");
+        if (key.resource().equals(Resources.SECRETS)
+                && history.back(key)
+                        .takeWhile(JournalEntry::exists)
+                        .map(GuardReversal::digest)
+                        .noneMatch(goodDigest::equals)) {
+            throw new Impossible("the earlier " + text + " was deleted, or the history no longer has it.");
         }
         StoredObject former = version(key, GuardReversal::digest, goodDigest, text);
         if (!present.exists()) {

@@ -25,11 +25,9 @@ import java.util.stream.Stream;
 /**
  * A workload with its pods, at one moment.
  *
- * @param nodesAreWell no node is away, or has just come back
  * @param neighbourLost since when a node with pods of the namespace is away, or back; the latest such time
  */
-public record GuardScene(
-        GuardedWorkload workload, List<GuardPod> pods, boolean nodesAreWell, Optional<Instant> neighbourLost) {
+public record GuardScene(GuardedWorkload workload, List<GuardPod> pods, Optional<Instant> neighbourLost) {
     /** How long the pods of a node that has come back may take to recover. */
     private static final Duration RECOVERY = Duration.ofSeconds(30);
 
@@ -59,7 +57,7 @@ public record GuardScene(
                 .map(node -> node.getValue().status().condition("Ready").lastTransitionTime())
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder());
-        return new GuardScene(workload, own, troubled.isEmpty(), lost);
+        return new GuardScene(workload, own, lost);
     }
 
     private static boolean isWell(NodeView node, Instant now) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,24 +75,38 @@ public final class GuardSteps {
         }
         Duration age = Duration.ofMillis(Math.abs(now.toEpochMilli() - watched.since()));
         if (sameTemplate && guard.watchesTemplate() && (watched.sound() || age.compareTo(TOGETHER) > 0)) {
-            return guard.with(new Watched(
-                    watched.change(),
-                    present,
-                    watched.since(),
-                    watched.sick(),
-                    watched.sound(),
-                    watched.oldErrorPercent()));
+            boolean first = watched.seen().equals(watched.change());
+            return guard.with(watched.with(watched.change(), present, first ? now.toEpochMilli() : watched.edited()));
         }
         long since = sameTemplate ? watched.since() : now.toEpochMilli();
         return watch(
                 guard,
                 guard.good(),
-                new Watched(present, present, since, watched.sick(), false, watched.oldErrorPercent()));
+                new Watched(present, present, since, 0, watched.sick(), false, watched.oldErrorPercent()));
+    }
+
+    /** Accepts later edits that are a window old, so that a long watch does not make them a part of the next change. */
+    public static Guarding settle(Guarding guard, Duration window, Instant now) {
+        Watched watched = guard.watched();
+        if (watched == null
+                || watched.seen().equals(watched.change())
+                || Math.abs(now.toEpochMilli() - watched.edited()) < window.toMillis()) {
+            return guard;
+        }
+        return new Guarding(
+                guard.good().withEdits(watched.change(), watched.seen()),
+                watched.with(watched.seen(), watched.seen(), 0),
+                null,
+                guard.report(),
+                null,
+                guard.undone());
     }
 
     private static Guarding begin(Guarding guard, Setup good, Setup present, Predicate<String> sick, Instant now) {
         return watch(
-                guard, good, new Watched(present, present, now.toEpochMilli(), sick.test(good.template()), false, 0));
+                guard,
+                good,
+                new Watched(present, present, now.toEpochMilli(), 0, sick.test(good.template()), false, 0));
     }
 
     private static Guarding watch(Guarding guard, Setup good, Watched watched) {
@@ -109,26 +124,51 @@ public final class GuardSteps {
     }
 
     /** @param revision of the state that the finding is about */
-    public static Guarding judge(Guarding guard, Watched watched, GuardFinding finding, long revision, Instant now) {
+    public static Guarding judge(
+            Guarding guard, Watched watched, GuardFinding finding, long revision, Supplier<Hold> hold, Instant now) {
         boolean again = guard.report().phase() == GuardPhase.REAPPLIED;
         String change = "The " + text(guard.good(), watched);
         return switch (finding) {
             case GuardFinding.Open(boolean sound, int oldErrorPercent) ->
                 guard.with(new Watched(
-                        watched.change(), watched.seen(), watched.since(), watched.sick(), sound, oldErrorPercent));
-            case GuardFinding.Passed _ ->
-                guard.atRest(watched.seen(), report(GuardPhase.PASSED, change + " has caused no trouble.", now));
+                        watched.change(),
+                        watched.seen(),
+                        watched.since(),
+                        watched.edited(),
+                        watched.sick(),
+                        sound,
+                        oldErrorPercent));
+            case GuardFinding.Passed(boolean tried) ->
+                guard.atRest(
+                        watched.seen(),
+                        report(
+                                GuardPhase.PASSED,
+                                change + (tried ? " has caused no trouble." : " stays. No pod has started with it."),
+                                now));
             case GuardFinding.Unclear(String why) ->
                 guard.atRest(
                         watched.seen(),
                         again ? guard.report() : report(GuardPhase.INCONCLUSIVE, change + " stays: " + why + '.', now));
+            case GuardFinding.Failed failed
+            when again -> {
+                String message =
+                        change + " was undone before and is not undone twice, although " + failed.evidence() + '.';
+                yield new Guarding(
+                        watched.seen(),
+                        null,
+                        null,
+                        report(GuardPhase.REAPPLIED, message, now),
+                        hold.get(),
+                        guard.undone());
+            }
             case GuardFinding.Failed(String evidence, Map<String, String> pods) ->
-                again || watched.sick()
+                watched.sick()
                         ? judge(
                                 guard,
                                 watched,
                                 new GuardFinding.Unclear(evidence + ", but the old pods were in trouble too"),
                                 revision,
+                                hold,
                                 now)
                         : guard.with(new Sentence(revision, evidence, pods));
         };
@@ -159,9 +199,7 @@ public final class GuardSteps {
             // Helm 3 ignores conditions, so it has to run into its timeout.
             return hold.release().isEmpty() ? GuardedTemplate.FAILED : GuardedTemplate.WAITING;
         }
-        return guard.watchesTemplate() && guard.report().phase() == GuardPhase.WATCHING
-                ? GuardedTemplate.WAITING
-                : GuardedTemplate.ACCEPTED;
+        return guard.watchesTemplate() ? GuardedTemplate.WAITING : GuardedTemplate.ACCEPTED;
     }
 
     /** {@code change of the template and ConfigMap app at 2026-01-01T10:00:00Z}. */

@@ -56,7 +56,9 @@ final class RequestEvidence {
         // Since then, a new pod may have got the address of an old one.
         int begun = periods(watched) + 1;
         Sum before = sum(first, recent, begun, pod -> periods(Duration.between(pod.createdAt(), now)));
-        Sum latest = sum(old.stream().filter(GuardPod::counts).toList(), recent, 0, _ -> LATEST_PERIODS);
+        List<GuardPod> staying = old.stream().filter(GuardPod::counts).toList();
+        Function<GuardPod, Duration> age = _ -> watched.plus(RequestCounts.PERIOD.multipliedBy(LATEST_PERIODS));
+        Sum latest = latest(staying, age, recent, span(staying, age, recent));
         for (Sum sum : List.of(before, latest)) {
             if (sum.errors() >= LEAST_OLD_ERRORS) {
                 oldErrorPercent = Math.max(oldErrorPercent, sum.percent());
@@ -67,10 +69,7 @@ final class RequestEvidence {
     /** @param age for how long a pod's requests count */
     Optional<GuardFinding.Failed> charge(
             List<GuardPod> fresh, Function<GuardPod, Duration> age, Map<String, RequestCounts> recent) {
-        int span = LATEST_PERIODS;
-        while (span < RequestCounts.PERIODS && latest(fresh, age, recent, span).requests() < ENOUGH_REQUESTS) {
-            span++;
-        }
+        int span = span(fresh, age, recent);
         Sum all = latest(fresh, age, recent, span);
         List<GuardPod> failing = new ArrayList<>();
         int serving = 0;
@@ -90,6 +89,15 @@ final class RequestEvidence {
                 "the new pods failed " + all.errors() + " of " + all.requests() + " requests at the proxy ("
                         + all.percent() + "%), and the old pods at most " + oldErrorPercent + '%',
                 failing);
+    }
+
+    /** How many periods it takes to have enough requests. */
+    private static int span(List<GuardPod> pods, Function<GuardPod, Duration> age, Map<String, RequestCounts> recent) {
+        int span = LATEST_PERIODS;
+        while (span < RequestCounts.PERIODS && latest(pods, age, recent, span).requests() < ENOUGH_REQUESTS) {
+            span++;
+        }
+        return span;
     }
 
     private static Sum latest(

@@ -31,8 +31,13 @@ public final class RolloutEvidence {
 
     private static final int CRASHES = 3;
 
-    private final Setup good;
-    private final Setup change;
+    /** The pods of a lost node are replaced within this time. */
+    private static final Duration RECENT_LOSS = Duration.ofMinutes(5);
+
+    private Setup good;
+    private Setup change;
+    private Setup seen;
+    private final long sinceMillis;
     private final Instant since;
     private final RequestEvidence requests;
     private final Map<String, Tally> tallies = new HashMap<>();
@@ -70,9 +75,25 @@ public final class RolloutEvidence {
     public RolloutEvidence(Setup good, Watched watched) {
         this.good = good;
         this.change = watched.change();
+        this.seen = watched.seen();
+        this.sinceMillis = watched.since();
         this.since = Instant.ofEpochMilli(watched.since()).truncatedTo(ChronoUnit.SECONDS);
         this.requests = new RequestEvidence(watched.oldErrorPercent());
         this.rolledOut = !changesTemplate();
+    }
+
+    /** Goes on with the next state of the same watch. Returns false for another watch. */
+    public boolean follows(Setup nextGood, Watched watched) {
+        if (watched.since() != sinceMillis || !watched.change().template().equals(change.template())) {
+            return false;
+        }
+        if (!watched.seen().equals(seen)) {
+            tallies.values().forEach(tally -> tally.forgive(clock)); // the edit may be the cure
+        }
+        good = nextGood;
+        change = watched.change();
+        seen = watched.seen();
+        return true;
     }
 
     /** @param recent what the proxies have lately counted, by the addresses of pods */
@@ -111,7 +132,7 @@ public final class RolloutEvidence {
         boolean observable = !fresh.isEmpty() || scene.pods().stream().noneMatch(this::isNew);
         calm = rolledOut && observable ? calm.plus(step) : calm;
         if (well && calm.compareTo(window) >= 0) {
-            return new GuardFinding.Passed();
+            return new GuardFinding.Passed(!fresh.isEmpty());
         }
         Duration patience = window.multipliedBy(PATIENCE).plus(scene.workload().minReady());
         if (charge.isEmpty() && clock.minus(progress).compareTo(patience) > 0) {
@@ -159,7 +180,7 @@ public final class RolloutEvidence {
         // Without old pods, nothing would show that the pods only miss a service of that node.
         return old == 0
                         && scene.neighbourLost()
-                                .filter(lost -> !lost.isBefore(since))
+                                .filter(lost -> lost.plus(RECENT_LOSS).isAfter(since))
                                 .isPresent()
                 ? "a node was lost meanwhile"
                 : "";
@@ -181,7 +202,6 @@ public final class RolloutEvidence {
     /** Whether the controller should have created a new pod, as when a quota or a policy refuses it. */
     private boolean lacksPods(GuardScene scene) {
         return !rolledOut
-                && scene.nodesAreWell()
                 && scene.workload().replacesPods()
                 && scene.pods().stream().allMatch(pod -> pod.counts() && !isNew(pod));
     }
@@ -225,7 +245,7 @@ public final class RolloutEvidence {
 
     private boolean isNew(GuardPod pod) {
         return pod.template().equals(change.template())
-                && (changesTemplate() || !pod.createdAt().isBefore(since));
+                && (changesTemplate() || !(pod.createdAt().isBefore(since) || pod.waitsForPlaceOrImage()));
     }
 
     /** A later pod of the old template has started with the new ConfigMaps and Secrets. */
