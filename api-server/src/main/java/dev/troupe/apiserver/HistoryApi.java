@@ -3,6 +3,7 @@ package dev.troupe.apiserver;
 import dev.troupe.api.ApiException;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.node.LogTails;
+import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.apiserver.verb.ApiRequest;
@@ -37,6 +38,7 @@ public interface HistoryApi {
             WatchSettings watches,
             LogTails logs,
             Loopback loopback,
+            PastUsages usages,
             String address) {}
 
     /** Answers an authorized request, on its event loop. */

@@ -24,6 +24,7 @@ import dev.troupe.apiserver.limit.Connections;
 import dev.troupe.apiserver.monitoring.VolumeCopyMetrics;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.apiserver.node.NodeClients;
+import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.apiserver.proxy.ProxyTargets;
 import dev.troupe.apiserver.proxy.ProxyVerb;
 import dev.troupe.apiserver.render.Renderers;
@@ -156,7 +157,7 @@ final class Wiring {
 
     private void addUnstored(List<Review> reviews) {
         for (KindDefinition kind : List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods())) {
-            verbs.putUnstored(kind.resource(), new MetricsVerb(dependencies, metrics, kind));
+            verbs.putUnstored(kind.resource(), new MetricsVerb(dependencies, (nodes, _) -> metrics.of(nodes), kind));
         }
         verbs.putUnstored(ComponentStatusVerb.kind().resource(), new ComponentStatusVerb(dependencies, ports.checks()));
         for (Review review : reviews) {
@@ -178,9 +179,10 @@ final class Wiring {
 
     private HistoryApi history(NodeClients clients, String address) {
         LogTails logs = clients.logTails(ports.nodes(), ports.feed());
+        PastUsages usages = clients.pastUsages(ports.nodes(), ports.feed());
         return ports.historyApi()
                 .create(new HistoryApi.ServerParts(
-                        ports, authorizer, dependencies, watches(), logs, loopback, address));
+                        ports, authorizer, dependencies, watches(), logs, loopback, usages, address));
     }
 
     private Authenticator authenticator(Tokens tokens) {

@@ -5,6 +5,11 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageTable;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +28,20 @@ public final class FakeNodes implements NodeAccess {
     public volatile @Nullable LogRequest lastLog;
 
     public volatile @Nullable NodeUsage usage;
+
+    /** What the node has recorded, as in its files. */
+    public volatile byte[] frames = {};
+
+    @Override
+    public CompletionStage<UsageTable> pastUsage(UsageQuery query) {
+        UsageTable table = new UsageTable();
+        try {
+            table.read(new ByteArrayInputStream(frames), query);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return CompletableFuture.completedFuture(table);
+    }
 
     /** One line that names the pod. */
     @Override

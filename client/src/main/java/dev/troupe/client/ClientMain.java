@@ -1,6 +1,7 @@
 package dev.troupe.client;
 
 import dev.troupe.client.CommandTable.Topic;
+import dev.troupe.client.command.AdviseCommand;
 import dev.troupe.client.command.AtCommand;
 import dev.troupe.client.command.BackupCommand;
 import dev.troupe.client.command.BlameCommand;
@@ -47,6 +48,7 @@ public final class ClientMain {
                         UndoCommand.class,
                         HistoryCommand.class,
                         BlameCommand.class,
+                        AdviseCommand.class,
                         DiffCommand.class,
                         AtCommand.class,
                         ReplayCommand.class,

@@ -10,6 +10,7 @@ import dev.troupe.apiserver.health.HealthHandler;
 import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.review.Review;
 import dev.troupe.apiserver.review.Reviews;
 import dev.troupe.apiserver.verb.ApiRequest;
@@ -25,6 +26,8 @@ import dev.troupe.history.query.KeptRoute;
 import dev.troupe.history.query.MarksRoute;
 import dev.troupe.history.query.VersionsRoute;
 import dev.troupe.history.undo.UndoRoute;
+import dev.troupe.history.usage.MemoryBeforeKill;
+import dev.troupe.history.usage.UsageRoute;
 import dev.troupe.history.why.WhyRoute;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
@@ -55,14 +58,15 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
                 "get blame", new BlameRoute(parts),
                 "get kept", new KeptRoute(parts),
                 "get versions", new VersionsRoute(parts),
+                "get usage", new UsageRoute(parts, server.usages()),
                 "get marks", new MarksRoute(parts),
-                "get why", new WhyRoute(parts, server.logs()),
+                "get why", new WhyRoute(parts, server.logs(), new MemoryBeforeKill(parts, server.usages())),
                 "post undo", new UndoRoute(parts, server.loopback()),
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()),
                 "post plan", new PlanRoute(planner));
         return new Served(
                 new HistoryHandler(parts, routes),
-                new PastApi(parts, catalogs(server), server.verbs(), server.watches()));
+                new PastApi(parts, catalogs(server), server.verbs(), server.watches(), server.usages()));
     }
 
     private static Catalogs catalogs(HistoryApi.ServerParts server) {
@@ -74,7 +78,7 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
         return new Catalogs(
                 ports.history(),
                 kinds -> new ResourceRegistry(
-                        kinds, ofCaller, List.of(), ports.hooks().conversions(), ports.feed()),
+                        kinds, ofCaller, List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods()), ports.hooks().conversions(), ports.feed()),
                 served -> new NonResourceRoutes(
                         new HealthHandler(ports.checks()),
                         served,

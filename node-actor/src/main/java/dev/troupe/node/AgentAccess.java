@@ -26,6 +26,8 @@ import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.pod.ContainerChoice;
+import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageTable;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -67,6 +69,11 @@ public final class AgentAccess implements NodeAccess {
     @Override
     public CompletionStage<Optional<NodeStats>> stats(boolean withDisks) {
         return meter.stats(feed, withDisks);
+    }
+
+    @Override
+    public CompletionStage<UsageTable> pastUsage(UsageQuery query) {
+        return CompletableFuture.supplyAsync(() -> meter.past(query), Thread::startVirtualThread);
     }
 
     @Override

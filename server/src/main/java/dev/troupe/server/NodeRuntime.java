@@ -56,6 +56,7 @@ import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.EndpointProbe;
 import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.service.proxy.RouteCounts;
 import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.version.TroupeVersion;
@@ -117,7 +118,7 @@ final class NodeRuntime {
         this.images = images;
         this.imageVolumes = imageVolumes;
         this.sharing = sharing;
-        this.meter = new UsageMeter(settings, runtime, runtimePid);
+        this.meter = new UsageMeter(settings, runtime, runtimePid, RouteCounts::read);
         this.statics = new StaticPods(
                 settings.name(), settings.staticPodPath(), settings.paths().state());
         this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);

@@ -64,6 +64,11 @@ public final class NodeClients {
         return new NodeUsages(link.name(), local, feed, requests, clock);
     }
 
+    /** What every node has recorded of its usage. */
+    public PastUsages pastUsages(NodeAccess local, ChangeFeed feed) {
+        return new PastUsages(link.name(), local, feed, requests);
+    }
+
     /** The last lines of pods on every node. */
     public LogTails logTails(NodeAccess local, ChangeFeed feed) {
         return new LogTails(link.name(), local, feed, requests);

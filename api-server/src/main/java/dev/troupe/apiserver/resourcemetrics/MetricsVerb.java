@@ -15,7 +15,6 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.conversion.Conversion;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.metrics.NodeUsage;
-import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +34,18 @@ public final class MetricsVerb implements AnsweringVerb {
     private static final String VERSION = "v1beta1";
 
     private final VerbDependencies dependencies;
-    private final ResourceMetrics metrics;
+    private final Source metrics;
     private final ServedResource measured;
 
+    /** Gives the usage of the present, or of an earlier time. */
+    @FunctionalInterface
+    public interface Source {
+        /** @param objects the pods or Nodes that were asked for, on these nodes */
+        CompletionStage<List<NodeUsage>> of(Set<String> nodes, List<StoredObject> objects);
+    }
+
     /** @param kind {@link #ofNodes} or {@link #ofPods} */
-    public MetricsVerb(VerbDependencies dependencies, ResourceMetrics metrics, KindDefinition kind) {
+    public MetricsVerb(VerbDependencies dependencies, Source metrics, KindDefinition kind) {
         this.dependencies = dependencies;
         this.metrics = metrics;
         KindDefinition object = Kinds.builtIn().get(kind.plural());
@@ -85,7 +91,7 @@ public final class MetricsVerb implements AnsweringVerb {
         if (!name.isEmpty() && objects.isEmpty()) {
             throw ApiException.notFound(measured.key(request.info().namespace(), name));
         }
-        return metrics.of(nodes(objects))
+        return metrics.of(nodes(objects), objects)
                 .thenApply(usages -> usages(request.resource().kind(), objects, usages))
                 .thenApply(items -> {
                     if (name.isEmpty()) {

@@ -89,7 +89,7 @@ final class UsageObjects {
                 .put("memory", Quantity.ofBytes(usage.workingSetBytes()).toString());
     }
 
-    /** To the millisecond; windows are shorter than a minute. */
+    /** To the millisecond. */
     private static String seconds(Duration window) {
         return BigDecimal.valueOf(window.toMillis(), MILLI_DIGITS)
                         .stripTrailingZeros()

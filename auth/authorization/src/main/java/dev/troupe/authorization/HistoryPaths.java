@@ -20,6 +20,7 @@ public final class HistoryPaths {
             "get kept",
             "get why",
             "get marks",
+            "get usage",
             "get versions",
             "post plan",
             "post policy-trial");

@@ -36,6 +36,11 @@ public final class WhyText {
                     + text.time(predecessor) + "; --at "
                     + predecessor.path("revision").asLong() + " explains that one.");
         }
+        for (JsonNode memory : response.path("memory")) {
+            List<String> chart = MemoryChart.lines(memory, text::time);
+            text.paragraph(chart.getFirst());
+            chart.stream().skip(1).forEach(text::add);
+        }
         for (JsonNode tail : response.path("logs")) {
             text.paragraph("The last lines of container " + Json.text(tail, "container") + ':');
             tail.path("lines").forEach(line -> text.add("  | " + line.asText()));
@@ -60,7 +65,11 @@ public final class WhyText {
     }
 
     private String time(JsonNode row) {
-        ZonedDateTime at = Instant.parse(Json.text(row, "at")).atZone(now.getZone());
+        return time(Instant.parse(Json.text(row, "at")));
+    }
+
+    private String time(Instant time) {
+        ZonedDateTime at = time.atZone(now.getZone());
         return (at.toLocalDate().equals(now.toLocalDate()) ? TIME : DAY_AND_TIME).format(at);
     }
 

@@ -1,10 +1,13 @@
 package dev.troupe.history.past;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.KindDefinition;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
+import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.apiserver.render.Renderers;
 import dev.troupe.apiserver.request.PastPath;
 import dev.troupe.apiserver.resource.ServedResource;
+import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.apiserver.verb.FrozenListVerb;
@@ -18,6 +21,7 @@ import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
 import dev.troupe.history.query.HistoryLimits;
 import dev.troupe.history.query.HistoryParts;
+import dev.troupe.history.usage.PastMetrics;
 import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
@@ -46,8 +50,10 @@ public final class PastApi {
     private final WatchSettings watches;
     private final TablePrinters printers = new TablePrinters();
     private final HistoryLimits limits;
+    private final PastUsages usages;
 
-    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches) {
+    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastUsages usages) {
+        this.usages = usages;
         this.parts = parts;
         this.catalogs = catalogs;
         this.present = present;
@@ -91,7 +97,7 @@ public final class PastApi {
                         throw ApiException.noSuchPath();
                     }
                     PastReader reader = new PastReader(parts, revision, caller, share, requestContext::warnOfBody);
-                    Verb verb = verbs(reader, time.orElseGet(catalog::written)).find(info, resource);
+                    Verb verb = verbs(reader, time.orElseGet(catalog::written), requestContext).find(info, resource);
                     reader.authorize(
                             info.selecting(requestContext.query()),
                             resource.kind().resource());
@@ -125,7 +131,7 @@ public final class PastApi {
         }
     }
 
-    private VerbTable verbs(PastReader reader, Instant time) {
+    private VerbTable verbs(PastReader reader, Instant time, RequestContext requestContext) {
         PastFeed feed = new PastFeed(reader);
         InstantSource clock = InstantSource.fixed(time);
         VerbDependencies past = new VerbDependencies(
@@ -143,6 +149,10 @@ public final class PastApi {
                 .put("scale", "get", new ScaleVerb(past));
         for (String part : List.of("", "status", "approval", "ephemeralcontainers", "resize")) {
             verbs.put(part, "get", new GetVerb(past));
+        }
+        PastMetrics metrics = new PastMetrics(usages, time, parts.clock().instant(), requestContext::warnOfBody);
+        for (KindDefinition kind : List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods())) {
+            verbs.putUnstored(kind.resource(), new MetricsVerb(past, metrics, kind));
         }
         return verbs;
     }

@@ -5,6 +5,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.apiserver.resourcemetrics.MetricsVerb;
 import dev.troupe.apiserver.verb.FrozenListVerb;
 import dev.troupe.history.query.HistoryLimits;
 import dev.troupe.history.query.HistoryParts;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Reads the objects of a revision for one request: only what its caller may see, and within its share of the memory. */
 final class PastReader implements FrozenListVerb.Source {
@@ -25,6 +27,9 @@ final class PastReader implements FrozenListVerb.Source {
     private final VisiblePast visible;
     private final HistoryLimits.Share share;
     private final Consumer<List<String>> warnings;
+
+    /** The key whose rights decide about an object. */
+    private UnaryOperator<ResourceKey> authorized = key -> key;
 
     /** @param warnings receives those for the client */
     PastReader(
@@ -55,6 +60,10 @@ final class PastReader implements FrozenListVerb.Source {
         ResourceKey key =
                 new ResourceKey(resource, asked.namespace(), asked.name().isEmpty() ? "*" : asked.name());
         String namespace = resource.equals(Resources.NAMESPACES) ? asked.name() : asked.namespace();
+        if (asked.group().equals(MetricsVerb.ofPods().group())) {
+            // As in the present, the usage of pods and nodes needs no right to read them.
+            authorized = measured -> new ResourceKey(resource, measured.namespace(), measured.name());
+        }
         if (asked.verb().equals("get")) {
             visible.naming(key);
         } else if (!namespace.isEmpty()) {
@@ -72,7 +81,7 @@ final class PastReader implements FrozenListVerb.Source {
     @Override
     public List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long most) {
         List<StoredObject> objects = new ArrayList<>();
-        parts.history().collection(revision, filter, wanted.and(key -> visible.shows(key, revision)), stored -> {
+        parts.history().collection(revision, filter, wanted.and(key -> visible.shows(authorized.apply(key), revision)), stored -> {
             StoredObject object = shown(stored);
             if (filter.test(object)) {
                 share.take(object.body().length);

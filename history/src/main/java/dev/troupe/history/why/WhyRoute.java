@@ -9,6 +9,7 @@ import dev.troupe.history.query.HistoryRoute;
 import dev.troupe.history.query.LineResponse;
 import dev.troupe.history.query.ResourceArgument;
 import dev.troupe.history.query.VisiblePast;
+import dev.troupe.history.usage.MemoryBeforeKill;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
@@ -21,8 +22,10 @@ import java.util.stream.Stream;
 public final class WhyRoute implements HistoryRoute {
     private final HistoryParts parts;
     private final LastLines lastLines;
+    private final MemoryBeforeKill memory;
 
-    public WhyRoute(HistoryParts parts, LogTails nodes) {
+    public WhyRoute(HistoryParts parts, LogTails nodes, MemoryBeforeKill memory) {
+        this.memory = memory;
         this.parts = parts;
         this.lastLines = new LastLines(parts, nodes);
     }
@@ -66,6 +69,7 @@ public final class WhyRoute implements HistoryRoute {
             present.trouble(explanation.last().object())
                     .ifPresent(answer -> response.withArray("answers").insert(0, answer.json()));
         }
+        memory.add(explanation.last().object(), caller, response);
         if (found.logs()) {
             lastLines.add(explanation, response);
         } else if (hasLogs(explanation)) {

@@ -181,7 +181,7 @@ final class PastApiTest {
     void servesAKindThatNoLongerExists() throws Exception {
         String aggregated = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
-        assertThat(as(aggregated, AT + "/apis").body()).contains("doors").doesNotContain("metrics.k8s.io");
+        assertThat(as(aggregated, AT + "/apis").body()).contains("doors", "metrics.k8s.io");
         assertThat(server.get(AT + "/apis/example.com/v2").body()).contains("doors");
         assertThat(server.get(AT + "/openapi/v3/apis/example.com/v1").body()).contains("color");
         assertThat(server.get(AT + "/version").body()).contains("gitVersion");

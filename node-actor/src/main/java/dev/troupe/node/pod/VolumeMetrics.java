@@ -88,6 +88,13 @@ public final class VolumeMetrics {
         }
     }
 
+    /** Where the claims of a pod are mounted, by their names. */
+    public static Map<String, Path> claims(String podUid) {
+        Map<String, Path> claims = new HashMap<>();
+        BY_POD.getOrDefault(podUid, Map.of()).forEach((claim, path) -> claims.put(claim.name, path));
+        return claims;
+    }
+
     static void unmounted(String podUid) {
         BY_POD.remove(podUid);
         FOLDERS.remove(podUid);

@@ -8,10 +8,12 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.UsageSummary;
+import dev.troupe.kubeletapi.UsageUris;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,9 @@ final class KubeletPages {
             case "runningpods" -> local.runningPods().thenApply(json -> Answer.json(OK, json));
             case NodeUris.LAST_LINES ->
                 local.lastLines(requestContext.query().text("uid")).thenApply(json -> Answer.json(OK, json));
+            case UsageUris.PATH ->
+                local.pastUsage(UsageUris.read(requestContext.query()))
+                        .thenApply(table -> new Answer(OK, "application/octet-stream", table.encode(), List.of(), Map.of()));
             case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(

@@ -16,6 +16,10 @@ import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.usage.RouteCount;
+import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageSource;
+import dev.troupe.protocol.usage.UsageTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,17 +60,21 @@ public final class UsageMeter {
     private final MachineReader machine;
     private final StatsReader details;
     private final DiskMeter disks;
+    private final UsageRecorder recorder;
     private volatile @Nullable NodeStats stats;
     private Map<String, Counters> before = Map.of();
     private @Nullable Counters machineBefore;
     private volatile @Nullable NodeUsage latest;
 
     public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime) {
-        this(settings, runtime, Optional::empty);
+        this(settings, runtime, Optional::empty, Map::of);
     }
 
-    /** @param runtimePid the id of the runtime's process, if it has one */
-    public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime, Supplier<Optional<Long>> runtimePid) {
+    /**
+     * @param runtimePid the id of the runtime's process, if it has one
+     * @param routes reads the counters of this node's proxy
+     */
+    public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime, Supplier<Optional<Long>> runtimePid, Supplier<Map<UsageSource, RouteCount>> routes) {
         this.settings = settings;
         this.runtime = runtime;
         this.groups = new ControlGroupReader(settings.cgroupMount());
@@ -74,6 +82,12 @@ public final class UsageMeter {
         this.details = new StatsReader(
                 settings.cgroupRoot(), groups, machine, () -> runtimePid.get().flatMap(ProcessHandle::of));
         this.disks = new DiskMeter(settings, runtime);
+        this.recorder = new UsageRecorder(settings.name(), settings.paths(), routes);
+    }
+
+    /** What was measured in the last week. Blocks. */
+    public UsageTable past(UsageQuery query) {
+        return recorder.read(query);
     }
 
     /** The details of the latest measurement; empty before the first. */
@@ -115,6 +129,7 @@ public final class UsageMeter {
         if (usage != null) {
             latest = new NodeUsage(settings.name(), usage, usages);
         }
+        recorder.offer(now, running, counters, whole);
         before = counters;
         machineBefore = whole;
     }

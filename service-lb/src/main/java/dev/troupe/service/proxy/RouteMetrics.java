@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The requests of each route, as long as the proxy serves it. */
 public final class RouteMetrics {
-    private static final Counter REQUESTS = Counter.builder()
+    static final Counter REQUESTS = Counter.builder()
             .name("troupe_proxy_requests_total")
             .help("Requests to Ingresses and the routes of Gateways, by the status of the response.")
             .labelNames("kind", "namespace", "route", "service", "code")

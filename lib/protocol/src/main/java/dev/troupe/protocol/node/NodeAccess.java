@@ -5,6 +5,8 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageTable;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -39,6 +41,11 @@ public interface NodeAccess {
     /** Details of the usage; empty while the node has not measured them. Measuring disks takes some seconds at most. */
     default CompletionStage<Optional<NodeStats>> stats(boolean withDisks) {
         return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** The usage that the node has recorded; fails with 413 if it has too many points. */
+    default CompletionStage<UsageTable> pastUsage(UsageQuery query) {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
     /** A PodList with the names and containers of the pods that the runtime runs, whatever the API says. */

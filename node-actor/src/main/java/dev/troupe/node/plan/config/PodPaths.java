@@ -34,6 +34,11 @@ public record PodPaths(Path state, Path logs) {
         return state.resolve("seccomp");
     }
 
+    /** The past of usage, with a file for each hour. */
+    public Path usage() {
+        return state.resolve("usage");
+    }
+
     /** The folder of a pod's logs. */
     public Path podLogs(Pod pod) {
         ObjectMeta metadata = pod.getMetadata();

@@ -1,0 +1,95 @@
+package dev.troupe.client.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.KindDefinition;
+import dev.troupe.api.Kinds;
+import dev.troupe.api.Resources;
+import dev.troupe.client.access.Credentials;
+import dev.troupe.client.access.ListedObjects;
+import dev.troupe.client.advice.Advice;
+import dev.troupe.client.history.HistoryClient;
+import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.object.StoredObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code troupe advise}. */
+@Command(
+        name = "advise",
+        description = "Compares the requests and limits of workloads with their usage in the last week, and prints a patch for"
+                + " kubectl patch --patch-file. Changes nothing.")
+public final class AdviseCommand implements Callable<Integer> {
+    private static final List<String> WORKLOADS =
+            List.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.DAEMON_SETS, Resources.CRON_JOBS);
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Parameters(
+            paramLabel = "KIND/NAME",
+            arity = "0..1",
+            description = "A Deployment, StatefulSet, DaemonSet or CronJob (default: all in the namespace).")
+    private String object = "";
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAMESPACE",
+            description = "The namespace (default: that of the context).")
+    private @Nullable String namespace;
+
+    @Override
+    public Integer call() throws IOException {
+        List<String> resources = object.isEmpty() ? WORKLOADS : List.of(resource());
+        String name = object.substring(object.indexOf('/') + 1);
+        String where = cluster.namespace(namespace);
+        Credentials credentials = cluster.credentials();
+        try (RestClient api = credentials.client().build();
+                HistoryClient history = new HistoryClient(credentials)) {
+            List<StoredObject> workloads = resources.stream()
+                    .flatMap(resource -> new ListedObjects(api).list(resource, where).stream())
+                    .filter(workload -> object.isEmpty() || workload.key().name().equals(name))
+                    .toList();
+            if (workloads.isEmpty()) {
+                throw new IOException("namespace " + where + " has no "
+                        + (object.isEmpty() ? "Deployment, StatefulSet, DaemonSet or CronJob" : object));
+            }
+            for (int i = 0; i < workloads.size(); i++) {
+                JsonNode usage = usage(history, workloads.get(i));
+                if (i > 0) {
+                    System.out.println("---");
+                }
+                Advice.lines(workloads.get(i), usage).forEach(System.out::println);
+            }
+        }
+        return 0;
+    }
+
+    private static JsonNode usage(HistoryClient history, StoredObject workload) throws IOException {
+        try {
+            return history.document("GET", "usage", Advice.query(workload.key()));
+        } catch (HistoryClient.NotFound e) {
+            throw new IOException("this cluster runs an older version, which records no usage", e);
+        }
+    }
+
+    private String resource() {
+        String[] parts = object.split("/", -1);
+        String wanted = parts[0].toLowerCase(Locale.ROOT);
+        return WORKLOADS.stream()
+                .map(Kinds.builtIn()::get)
+                .filter(kind -> parts.length == 2 && (kind.shortNames().contains(wanted)
+                        || List.of(kind.plural(), kind.singular(), kind.resource(), kind.singular() + '.' + kind.group())
+                                .contains(wanted)))
+                .map(KindDefinition::resource)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "specify a Deployment, StatefulSet, DaemonSet or CronJob as KIND/NAME, not as \"" + object + '"'));
+    }
+}

@@ -1,0 +1,99 @@
+package dev.troupe.client.advice;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.StoredObject;
+import java.time.Duration;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AdviceTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            too much,            1000, 2000, 100, true,  100, 0,    120, 2000
+            too little data,     1000, 2000, 71,  true,  100, 0,   1000, 2000
+            a node is missing,   1000, 2000, 100, false, 100, 0,   1000, 2000
+            close enough,         140,    0, 100, true,  100, 0,    140,    0
+            too little,            50,    0, 1,   false, 100, 0,    120,    0
+            only its start,        50,    0, 0,   true,  900, 0,     50,    0
+            none,                   0,    0, 1,   true,    1, 0,     10,    0
+            throttled,            180,  200, 100, true,   50, 0.3,  180,  300
+            guaranteed,           200,  200, 100, true,   10, 0,    200,  200
+            only a limit,           0,  200, 100, true,  200, 0.3,  300,  300
+            """)
+    void sizesTheCpu(String what, long request, long limit, int hours, boolean complete, long used, double throttled, long newRequest, long newLimit) {
+        Observed observed = new Observed(Duration.ofHours(hours), used, throttled, 1, 0, 0);
+        assertThat(Sizing.of(request, limit).forCpu(observed, complete)).isEqualTo(new Sizing(newRequest, newLimit));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            too much,                   512, 1024, 100, 100,  0, 120, 1024
+            too little data,            512, 1024, 71,  100,  0, 512, 1024
+            close to the limit,          64,  104, 0,   100,  0, 120,  136
+            killed without a reading,    32,   64, 0,     0, 64,  80,   96
+            killed before it was raised, 80,   96, 100,  10, 64,  80,   96
+            not measured,               512, 1024, 100,   0,  0, 512, 1024
+            """)
+    void sizesTheMemory(String what, long request, long limit, int hours, long peak, long killedAt, long newRequest, long newLimit) {
+        long mib = Sizing.MIB;
+        Observed observed = new Observed(Duration.ofHours(hours), 0, 0, peak * mib, Long.signum(killedAt), killedAt * mib);
+        assertThat(Sizing.of(request * mib, limit * mib).forMemory(observed, true)).isEqualTo(new Sizing(newRequest * mib, newLimit * mib));
+    }
+
+    private static ObjectNode json(String text) {
+        return (ObjectNode) Json.read(text.replace('\'', '"'));
+    }
+
+    private static void add(ObjectNode usage, String metric, String pod, IntToDoubleFunction value) {
+        ObjectNode series = usage.withArray("series").addObject().put("metric", metric);
+        series.putObject("labels").put("pod", pod).put("container", "app");
+        IntStream.range(0, 200).forEach(i -> series.withArray("points").addArray().add(i * 1800).add(value.applyAsDouble(i)));
+    }
+
+    @Test
+    void printsAPatchAfterItsReasons() {
+        ObjectNode usage = Json.object();
+        add(usage, "seconds", "a", _ -> 1800);
+        add(usage, "seconds", "b", _ -> 1800);
+        add(usage, "cpu", "a", i -> i < 10 ? 2 : 0.05);
+        add(usage, "cpu", "b", _ -> 0.1);
+        add(usage, "memory", "a", i -> (i == 7 ? 120 : 10) * Sizing.MIB);
+        add(usage, "throttled", "a", _ -> 0.9);
+        add(usage, "throttledLimit", "a", _ -> 0.1);
+        StoredObject job = StoredObject.of(new ResourceKey(Resources.CRON_JOBS, "shop", "dump"), json("""
+                {'apiVersion':'batch/v1','kind':'CronJob','metadata':{'name':'dump'},'spec':{'jobTemplate':{'spec':{'template':{'spec':{
+                 'containers':[{'name':'new'},{'name':'app','resources':{'requests':{'cpu':'1'},'limits':{'cpu':'2','memory':'128Mi'}}}]}}}}}}"""));
+        assertThat(String.join("\n", Advice.lines(job, usage))).isEqualTo("""
+                # CronJob shop/dump
+                # Container new was not measured in the last 7 days.
+                # Container app was measured for 100 hours.
+                #            REQUEST          LIMIT            USED
+                #   cpu      1 -> 120m        2                100m (95th percentile)
+                #   memory   128Mi -> 160Mi   128Mi -> 160Mi   120Mi (peak)
+                apiVersion: batch/v1
+                kind: CronJob
+                metadata: {name: "dump"}
+                spec:
+                  jobTemplate:
+                    spec:
+                      template:
+                        spec:
+                          containers:
+                          - name: "app"
+                            resources:
+                              requests: {cpu: "120m", memory: "160Mi"}
+                              limits: {memory: "160Mi"}""");
+        usage.withArray("missing").add(json("{'node':'far','reason':'it does\\nnot answer'}"));
+        assertThat(Advice.lines(job, usage))
+                .contains("# Node far is missing, so nothing is lowered: it does not answer")
+                .noneMatch(line -> line.contains("120m"));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.troupe.history.usage;
+
+import dev.troupe.api.ApiException;
+import dev.troupe.protocol.usage.Measure;
+import dev.troupe.protocol.usage.UsagePoint;
+import dev.troupe.protocol.usage.UsageSource;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What {@code /troupe/usage} computes from a point. NaN means that the point does not have it. */
+enum Metric {
+    CPU("cpu", point -> point.rate(Measure.CPU_MICROS) / 1e6),
+    MEMORY("memory", point -> present(point, Measure.MEMORY_BYTES)),
+    THROTTLED("throttled", point -> point.get(Measure.THROTTLED_PERIODS) / present(point, Measure.PERIODS)),
+    RESTARTS("restarts", point -> point.get(Measure.RESTARTS)),
+    VOLUME("volume", point -> present(point, Measure.VOLUME_BYTES)),
+    REQUESTS("requests", point -> point.rate(Measure.REQUESTS)),
+    ERRORS("errors", point -> point.rate(Measure.ERRORS)),
+    SECONDS("seconds", point -> present(point, Measure.MILLIS) / 1e3),
+    THROTTLED_LIMIT("throttledLimit", point -> present(point, Measure.THROTTLED_LIMIT_MILLICORES) / 1e3),
+    OOM_KILLS("oomKills", point -> present(point, Measure.OOM_KILLS)),
+    OOM_LIMIT("oomLimit", point -> present(point, Measure.OOM_LIMIT_BYTES));
+
+    final String text;
+
+    @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+    private final ToDoubleFunction<UsagePoint> value;
+
+    Metric(String text, ToDoubleFunction<UsagePoint> value) {
+        this.text = text;
+        this.value = value;
+    }
+
+    private static double present(UsagePoint point, Measure measure) {
+        return point.get(measure) == 0 ? Double.NaN : point.get(measure);
+    }
+
+    double of(UsagePoint point) {
+        return value.applyAsDouble(point);
+    }
+
+    boolean isOf(UsageSource.Type type) {
+        return switch (type) {
+            case CONTAINER -> this != VOLUME && this != REQUESTS && this != ERRORS;
+            case CLAIM -> this == VOLUME;
+            case NODE -> this == CPU || this == MEMORY || this == VOLUME;
+            case ROUTE -> this == REQUESTS || this == ERRORS;
+        };
+    }
+
+    /** Of two series with the same labels: each node has its own requests, but the pods of a claim see the same bytes. */
+    double combine(double one, double other) {
+        return switch (this) {
+            case REQUESTS, ERRORS, RESTARTS, SECONDS, OOM_KILLS -> one + other;
+            case CPU, MEMORY, THROTTLED, VOLUME, THROTTLED_LIMIT, OOM_LIMIT -> Math.max(one, other);
+        };
+    }
+
+    /** @param names with commas between them; empty for the usual ones */
+    static Set<Metric> parse(String names) {
+        if (names.isEmpty()) {
+            return EnumSet.range(CPU, ERRORS);
+        }
+        return Stream.of(names.split(",", -1))
+                .map(name -> Stream.of(values())
+                        .filter(metric -> metric.text.equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> ApiException.badRequest("metrics: \"" + name + "\" is none of "
+                                + Stream.of(values()).map(metric -> metric.text).toList())))
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Metric.class)));
+    }
+}

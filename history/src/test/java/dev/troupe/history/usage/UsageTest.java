@@ -1,0 +1,259 @@
+package dev.troupe.history.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.apiserver.FakeHistory;
+import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.protocol.journal.ChangeType;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.usage.FrameWriter;
+import dev.troupe.protocol.usage.Measure;
+import dev.troupe.protocol.usage.Resolution;
+import dev.troupe.protocol.usage.UsagePoint;
+import dev.troupe.protocol.usage.UsageSource;
+import dev.troupe.protocol.usage.UsageTable;
+import java.io.ByteArrayOutputStream;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes that read a node's recorded usage, and who may see it. */
+final class UsageTest {
+    private static final long MIB = 1 << 20;
+    private static final AtomicInteger NAMESPACES = new AtomicInteger();
+
+    private static ServerFixture server;
+    private static HttpClient stranger;
+
+    private final String namespace = "n" + NAMESPACES.incrementAndGet();
+    private final FrameWriter writer = new FrameWriter(Integer.MAX_VALUE);
+    private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
+    private final long base = Resolution.floor(Instant.now().getEpochSecond(), 600) - 1200;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new ServerFixture();
+        stranger = server.client(null);
+        allow("", "paths", "{'nonResourceURLs':['/troupe/*'],'verbs':['get']}");
+        create("{'apiVersion':'v1','kind':'Node','metadata':{'name':'here'}}");
+        create("{'apiVersion':'v1','kind':'Node','metadata':{'name':'away'},'status':{'conditions':[{'type':'Ready','status':'Unknown'}]}}");
+    }
+
+    @AfterAll
+    static void stop() {
+        stranger.shutdownNow();
+        server.close();
+    }
+
+    private static ObjectNode json(String text) {
+        return (ObjectNode) Json.read(text.replace('\'', '"'));
+    }
+
+    private static StoredObject create(String text) {
+        return server.cluster.create(json(text));
+    }
+
+    private static void allow(String namespace, String name, String rule) {
+        String head = "{'apiVersion':'rbac.authorization.k8s.io/v1','kind':'%s','metadata':{'name':'%s'%s},";
+        create(head.formatted("ClusterRole", name, "") + "'rules':[" + rule + "]}");
+        create((namespace.isEmpty()
+                        ? head.formatted("ClusterRoleBinding", name, "")
+                        : head.formatted("RoleBinding", name, ",'namespace':'" + namespace + "'"))
+                + "'roleRef':{'kind':'ClusterRole','name':'" + name + "'},'subjects':[{'kind':'User','name':'bob'}]}");
+    }
+
+    private void allow(String verb, String group, String resource, String more) {
+        allow(namespace, namespace + verb + group + resource,
+                "{'apiGroups':['%s'],'resources':['%s'],'verbs':['%s']%s}".formatted(group, resource, verb, more));
+    }
+
+    /** Returns the second of its creation. */
+    private long createNamespace() {
+        return server.cluster.create(ServerFixture.namespace(namespace)).metadata().creationTimestamp().getEpochSecond();
+    }
+
+    private UsageSource source(UsageSource.Type type, String pod, long created, String part, String owner) {
+        return new UsageSource(type, namespace, "Pod/" + pod, "u-" + pod, created, part, owner, "Deployment/web");
+    }
+
+    private UsageSource container(String pod) {
+        return source(UsageSource.Type.CONTAINER, pod, 0, "c", "ReplicaSet/web-1");
+    }
+
+    private static UsagePoint used(long millicores, long mebibytes) {
+        return new UsagePoint()
+                .add(Measure.MILLIS, 10_000)
+                .add(Measure.CPU_MICROS, millicores * 10_000)
+                .add(Measure.MEMORY_BYTES, mebibytes * MIB);
+    }
+
+    private void record(long time, UsageSource source, UsagePoint point) {
+        frames.writeBytes(writer.frame(time, 10, Map.of(source, point)));
+        server.nodes.frames = frames.toByteArray();
+    }
+
+    private String path(String object) {
+        return "/troupe/usage?namespace=" + namespace + "&object=" + object;
+    }
+
+    private static JsonNode asBob(String path) throws Exception {
+        HttpRequest request = server.request(path).header("Authorization", "Bearer " + ServerFixture.BOB_TOKEN).build();
+        return Json.read(stranger.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    }
+
+    /** Each as {@code METRIC LABELS VALUES}. */
+    private static List<String> series(JsonNode answer) {
+        assertThat(answer.has("series")).as("%s", answer).isTrue();
+        return answer.path("series").valueStream()
+                .map(each -> Json.text(each, "metric") + ' ' + Json.texts(each.path("labels")) + ' '
+                        + each.path("points").valueStream().map(point -> point.path(1).asText()).toList())
+                .toList();
+    }
+
+    private void recordClaimAndRoute(long time) {
+        create("{'apiVersion':'apps/v1','kind':'Deployment','metadata':{'namespace':'" + namespace + "','name':'web'},"
+                + "'spec':{'selector':{'matchLabels':{'a':'b'}},'template':{'metadata':{'labels':{'a':'b'}},"
+                + "'spec':{'containers':[{'name':'c','image':'i'}]}}}}");
+        for (String name : List.of("b", "other")) {
+            create("{'apiVersion':'v1','kind':'Service','metadata':{'namespace':'%s','name':'%s'},".formatted(namespace, name)
+                    + "'spec':{'clusterIP':'None','selector':{'a':'" + name + "'}}}");
+            record(time, UsageSource.of(UsageSource.Type.ROUTE, namespace, "Ingress/door", namespace + '/' + name),
+                    new UsagePoint().add(Measure.MILLIS, 10_000).add(Measure.REQUESTS, 50).add(Measure.ERRORS, 5));
+            record(time, source(UsageSource.Type.CLAIM, name, 0, "data", ""), new UsagePoint().add(Measure.VOLUME_BYTES, 7));
+        }
+    }
+
+    @Test
+    void mergesTheStepsOfAWorkloadAndNamesMissingNodes() throws Exception {
+        createNamespace();
+        recordClaimAndRoute(base);
+        record(base + 1, container("gone"), used(100, 3).add(Measure.PERIODS, 100).add(Measure.THROTTLED_PERIODS, 50));
+        record(base + 11, container("gone"), used(300, 1).add(Measure.PERIODS, 100).add(Measure.RESTARTS, 1));
+        JsonNode answer = server.json(path("deploy/web&since=5h"));
+        assertThat(answer.path("stepSeconds").asInt()).isEqualTo(60);
+        assertThat(answer.at("/series/0/points/0/0").asLong()).isEqualTo(base);
+        assertThat(series(answer)).containsExactly(
+                "cpu [c, gone] [0.2]", "memory [c, gone] [3145728]", "throttled [c, gone] [0.25]", "restarts [c, gone] [1]",
+                "volume [data] [7]", "requests [door, b] [5]", "errors [door, b] [0.5]");
+        assertThat(answer.path("missing")).containsExactly(json("{'node':'away','reason':'it does not answer'}"));
+        assertThat(series(server.json(path("pod/gone&metrics=cpu")))).containsExactly("cpu [c, gone] [0.1, 0.3]");
+        assertThat(series(server.json(path("pod/gone&since=5m")))).isEmpty();
+        assertThat(series(server.json(path("pvc/data")))).containsExactly("volume [data] [7]");
+        assertThat(series(server.json(path("svc/other&metrics=errors")))).containsExactly("errors [door, other] [0.5]");
+        assertThat(series(server.json(path("ingress/door")))).hasSize(4);
+        assertThat(server.json(path("deploy/web&since=30d")).path("stepSeconds").asInt()).isEqualTo(1800);
+    }
+
+    @Test
+    void showsOnlyWhatTheCallerMayGetAndNothingOfAnEarlierNamespace() throws Exception {
+        long created = createNamespace();
+        recordClaimAndRoute(created);
+        record(created - 1, container("earlier"), used(1, 1));
+        record(created, source(UsageSource.Type.CONTAINER, "leftover", created - 1, "c", ""), used(1, 1));
+        record(created, container("own"), used(1, 1));
+        record(created, source(UsageSource.Type.CONTAINER, "child", created, "c", "Pod/own"), used(1, 1));
+        for (String object : List.of("deploy/web", "pod/own", "pvc/data", "svc/b", "ingress/door", "node/here")) {
+            assertThat(asBob(path(object)).path("code").asInt()).as(object).isEqualTo(403);
+        }
+        allow("get", "metrics.k8s.io", "pods", ",'resourceNames':['own']");
+        assertThat(series(asBob(path("pod/own&metrics=cpu")))).containsExactly("cpu [c, own] [0.001]");
+        assertThat(asBob(path("deploy/web")).path("code").asInt()).isEqualTo(403);
+        allow("list", "metrics.k8s.io", "pods", "");
+        String web = path("deploy/web&since=1d&metrics=cpu,volume,errors");
+        assertThat(series(asBob(web))).containsExactly("cpu [c, child] [0.001]", "cpu [c, own] [0.001]");
+        allow("get", "", "services", "");
+        allow("get", "", "persistentvolumeclaims", "");
+        assertThat(series(asBob(web))).hasSize(4).contains("volume [data] [7]", "errors [door, b] [0.5]");
+        assertThat(series(server.json(web))).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "web", "cm/x", "pod/p&since=soon", "pod/p&since=1h&until=2h", "pod/p&metrics=disk"})
+    void refusesBadInput(String object) throws Exception {
+        assertThat(server.get(path(object)).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void takesLongerStepsForTooManyPointsAndThenRefuses() throws Exception {
+        Map<UsageSource, UsagePoint> pods = new HashMap<>();
+        IntStream.range(0, 1001).forEach(i -> pods.put(container("p" + i), used(1, 1)));
+        for (int i = 0; i < 100; i++) {
+            frames.writeBytes(writer.frame(base + i * 10L, 10, pods));
+        }
+        server.nodes.frames = frames.toByteArray();
+        assertThat(server.json(path("deploy/web&metrics=volume")).path("stepSeconds").asInt()).isEqualTo(120);
+        IntStream.range(0, UsageTable.MAX_POINTS).forEach(i -> pods.put(container("q" + i), used(1, 1)));
+        frames.writeBytes(writer.frame(base, 10, pods));
+        server.nodes.frames = frames.toByteArray();
+        assertThat(server.get(path("deploy/web")).statusCode()).isEqualTo(413);
+    }
+
+    private StoredObject pod(String name, String node, String status) {
+        return StoredObject.of(
+                new ResourceKey(Resources.PODS, namespace, name),
+                json(("{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'%s','name':'%s','uid':'u-%s'},'spec':{'nodeName':'%s',"
+                                + "'containers':[{'name':'c','resources':{'limits':{'memory':'64Mi'}}}]},"
+                                + "'status':{'containerStatuses':[{'name':'c',%s}]}}")
+                        .formatted(namespace, name, name, node, status)));
+    }
+
+    @Test
+    void servesTheMetricsApiOfThePast() throws Exception {
+        String running = "'state':{'running':{}}";
+        server.history.states.put(5L, List.of(pod("gone", "here", running).at(4), pod("far", "away", running).at(5)));
+        record(base, container("gone"), used(100, 1));
+        record(base + 10, container("gone"), used(200, 2));
+        record(base + 10, source(UsageSource.Type.CONTAINER, "gone", 0, "init", ""), used(900, 9));
+        record(base + 20, container("gone"), used(300, 3));
+        String pods = "/apis/metrics.k8s.io/v1beta1/namespaces/" + namespace + "/pods";
+        String then = "/troupe/at/5@" + Instant.ofEpochSecond(base + 15) + pods;
+        HttpResponse<String> answer = server.get(then);
+        assertThat(Json.read(answer.body()).findValues("containers"))
+                .hasToString("[[{\"name\":\"c\",\"usage\":{\"cpu\":\"200m\",\"memory\":\"2Mi\"}}]]");
+        assertThat(answer.headers().allValues("Warning").toString()).contains("the usage on node away is missing");
+        assertThat(server.get("/troupe/at/5@" + Instant.ofEpochSecond(base + 600) + pods).headers().allValues("Warning").toString())
+                .contains("no usage was recorded");
+        assertThat(asBob(then).path("code").asInt()).isEqualTo(403);
+    }
+
+    private JsonNode whyKilled(String name, long started, long killed) throws Exception {
+        String status = "'restartCount':1,'lastState':{'terminated':{'reason':'OOMKilled','startedAt':'%s','finishedAt':'%s'}}"
+                .formatted(Instant.ofEpochSecond(base + started), Instant.ofEpochSecond(base + killed));
+        JournalEntry entry = new JournalEntry(ChangeType.CREATED, FakeHistory.NO_EVENT, pod(name, "here", status));
+        entry.committedAt(server.history.entries.size() + 4L);
+        server.history.entries.add(entry);
+        return server.json("/troupe/why?namespace=" + namespace + "&object=pod/" + name).at("/memory/0");
+    }
+
+    @Test
+    void whyShowsTheMemoryOfTheKilledRunOrSaysWhyNot() throws Exception {
+        Map.of(1, 5, 11, 20, 21, 60, 28, 1).forEach((second, mebibytes) -> record(base + second, container("p"), used(1, mebibytes)));
+        JsonNode slow = whyKilled("p", 3, 25);
+        assertThat(slow.path("points").valueStream().map(point -> point.path(1).asLong() / MIB)).containsExactly(20L, 60L);
+        assertThat(slow.path("limitBytes").asLong()).isEqualTo(64 * MIB);
+        assertThat(slow.has("note")).isFalse();
+        assertThat(Json.text(whyKilled("p", 3, 18), "note")).contains("well below the limit", "7 s after it");
+        assertThat(Json.text(whyKilled("p", 13, 15), "note")).contains("only 2 s");
+        allow("", "get-pods", "{'apiGroups':[''],'resources':['pods'],'verbs':['get']}");
+        JsonNode hidden = asBob("/troupe/why?namespace=" + namespace + "&object=pod/p").at("/memory/0");
+        assertThat(hidden.has("points")).isFalse();
+        assertThat(Json.text(hidden, "note")).startsWith("You may not");
+    }
+}

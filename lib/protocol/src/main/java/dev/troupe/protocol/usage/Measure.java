@@ -1,0 +1,33 @@
+package dev.troupe.protocol.usage;
+
+/** What is recorded. The order is part of the format of the files: add new ones at the end. */
+public enum Measure {
+    /** The time that the readings cover. Rates are sums divided by this. */
+    MILLIS(true),
+    CPU_MICROS(true),
+    /** The working set. */
+    MEMORY_BYTES(false),
+    /** Periods in which a CPU limit applied. */
+    PERIODS(true),
+    THROTTLED_PERIODS(true),
+    /** The CPU limit under which a container was throttled. */
+    THROTTLED_LIMIT_MILLICORES(false),
+    RESTARTS(true),
+    OOM_KILLS(true),
+    /** The memory limit under which a container was killed. */
+    OOM_LIMIT_BYTES(false),
+    VOLUME_BYTES(false),
+    REQUESTS(true),
+    ERRORS(true);
+
+    private final boolean summed;
+
+    Measure(boolean summed) {
+        this.summed = summed;
+    }
+
+    /** The value of a step that consists of two: their sum, or the peak. */
+    long combine(long one, long other) {
+        return summed ? one + other : Math.max(one, other);
+    }
+}
