@@ -78,7 +78,11 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
         return new Catalogs(
                 ports.history(),
                 kinds -> new ResourceRegistry(
-                        kinds, ofCaller, List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods()), ports.hooks().conversions(), ports.feed()),
+                        kinds,
+                        ofCaller,
+                        List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods()),
+                        ports.hooks().conversions(),
+                        ports.feed()),
                 served -> new NonResourceRoutes(
                         new HealthHandler(ports.checks()),
                         served,

@@ -55,10 +55,16 @@ public final class PastUsages {
      * @throws ApiException 413 if the answers have too many points
      */
     public Answers ask(Collection<String> nodes, UsageQuery query) {
+        return ask(nodes, query, TIMEOUT);
+    }
+
+    /** The same with another limit for the whole time. */
+    public Answers ask(Collection<String> nodes, UsageQuery query, Duration timeout) {
         Answers answers = new Answers(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
         AtomicLong points = new AtomicLong();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        try (ExecutorService askers = Executors.newFixedThreadPool(NODES_AT_A_TIME, Thread.ofVirtual().factory())) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try (ExecutorService askers =
+                Executors.newFixedThreadPool(NODES_AT_A_TIME, Thread.ofVirtual().factory())) {
             nodes.forEach(node -> askers.execute(() -> {
                 if (points.get() <= UsageTable.MAX_POINTS) {
                     points.addAndGet(ask(node, query, deadline, answers));
@@ -79,13 +85,17 @@ public final class PastUsages {
                 throw ApiException.timeout("it was not asked, because other nodes took too long", 0);
             }
             CompletionStage<UsageTable> asked = node.equals(self) ? local.pastUsage(query) : remote(node, query);
-            UsageTable table = asked.toCompletableFuture().orTimeout(nanos, TimeUnit.NANOSECONDS).join();
+            UsageTable table = asked.toCompletableFuture()
+                    .orTimeout(nanos, TimeUnit.NANOSECONDS)
+                    .join();
             answers.tables().put(node, table);
             return table.size();
         } catch (RuntimeException e) {
             Throwable cause = Failures.cause(e);
             int code = cause instanceof ApiException refusal ? refusal.code() : 0;
-            String why = cause instanceof TimeoutException ? "it does not answer" : Failures.text(cause);
+            String why = cause instanceof TimeoutException
+                    ? "it does not answer"
+                    : Failures.text(cause).replaceFirst("^Get \"[^\"]*\": ", "");
             answers.missing().put(node, code == 404 ? "it runs an older version, which records no usage" : why);
             return code == 413 ? UsageTable.MAX_POINTS + 1 : 0;
         }

@@ -34,12 +34,20 @@ public final class Advice {
                 ? List.of("spec", "jobTemplate", "spec", "template", "spec")
                 : List.of("spec", "template", "spec");
         JsonNode pod = workload.view().at('/' + String.join("/", path));
-        advice.comments.add(workload.kind() + ' ' + workload.key().namespace() + '/' + workload.key().name());
-        usage.path("missing").forEach(node -> advice.comments.add("Node " + Json.text(node, "node")
-                + " is missing, so nothing is lowered: " + Json.text(node, "reason")));
+        advice.comments.add(workload.kind()
+                + ' '
+                + workload.key().namespace()
+                + '/'
+                + workload.key().name());
+        usage.path("missing")
+                .forEach(node -> advice.comments.add("Node " + Json.text(node, "node")
+                        + " is missing, so nothing is lowered: " + Json.text(node, "reason")));
         List<String> changes = new ArrayList<>();
         for (String list : List.of("initContainers", "containers")) {
-            List<String> entries = pod.path(list).valueStream().flatMap(each -> advice.container(each).stream()).toList();
+            List<String> entries = pod.path(list)
+                    .valueStream()
+                    .flatMap(each -> advice.container(each).stream())
+                    .toList();
             if (!entries.isEmpty()) {
                 changes.add(list + ':');
                 changes.addAll(entries);
@@ -51,7 +59,9 @@ public final class Advice {
         List<String> lines = new ArrayList<>();
         advice.comments.forEach(comment -> lines.add("# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ")));
         // With these, the API refuses the patch for another object.
-        lines.addAll(List.of("apiVersion: " + workload.apiVersion(), "kind: " + workload.kind(),
+        lines.addAll(List.of(
+                "apiVersion: " + workload.apiVersion(),
+                "kind: " + workload.kind(),
                 "metadata: {name: \"" + workload.key().name() + "\"}"));
         for (int depth = 0; !changes.isEmpty() && depth < path.size(); depth++) {
             lines.add("  ".repeat(depth) + path.get(depth) + ':');
@@ -62,8 +72,15 @@ public final class Advice {
 
     /** The parameters of the request for a workload's usage. */
     public static Map<String, String> query(ResourceKey key) {
-        return Map.of("namespace", key.namespace(), "object", key.resource() + '/' + key.name(), "since", "7d",
-                "metrics", Observed.METRICS);
+        return Map.of(
+                "namespace",
+                key.namespace(),
+                "object",
+                key.resource() + '/' + key.name(),
+                "since",
+                "7d",
+                "metrics",
+                Observed.METRICS);
     }
 
     /** Adds the comments on a container, and returns its entry in the patch; none if nothing changes. */
@@ -83,7 +100,8 @@ public final class Advice {
         comments.add("Container " + name + " was measured for " + extent(used.measured()));
         String throttled = used.throttled() == 0 ? "" : ", throttled " + Math.round(used.throttled() * 100) + '%';
         String killed = used.oomKills() == 0 ? "" : ", OOM kills: " + used.oomKills();
-        String peak = used.memoryBytes() == 0 ? "no reading" : Math.ceilDiv(used.memoryBytes(), Sizing.MIB) + "Mi (peak)";
+        String peak =
+                used.memoryBytes() == 0 ? "no reading" : Math.ceilDiv(used.memoryBytes(), Sizing.MIB) + "Mi (peak)";
         Columns.lines(List.of(
                         new String[] {"", "REQUEST", "LIMIT", "USED"},
                         row("cpu", cpu, newCpu, cores, used.millicores() + "m (95th percentile)" + throttled),
@@ -109,8 +127,8 @@ public final class Advice {
     }
 
     private static Sizing sizing(JsonNode container, String resource, ToLongFunction<Quantity> unit) {
-        ToLongFunction<String> read = part -> unit.applyAsLong(
-                Quantity.parse(container.path("resources").path(part).path(resource).asText("0")));
+        ToLongFunction<String> read = part -> unit.applyAsLong(Quantity.parse(
+                container.path("resources").path(part).path(resource).asText("0")));
         return Sizing.of(read.applyAsLong("requests"), read.applyAsLong("limits"));
     }
 
@@ -119,17 +137,25 @@ public final class Advice {
         if (measured.compareTo(Sizing.ENOUGH_TO_SET) < 0) {
             return time + ". With less than an hour, only a lack of memory leads to advice.";
         }
-        return time + (measured.compareTo(Sizing.ENOUGH_TO_LOWER) < 0 ? ". With less than 3 days, nothing is lowered." : ".");
+        return time
+                + (measured.compareTo(Sizing.ENOUGH_TO_LOWER) < 0
+                        ? ". With less than 3 days, nothing is lowered."
+                        : ".");
     }
 
-    private static String[] row(String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit, String used) {
+    private static String[] row(
+            String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit, String used) {
         return new String[] {
-            resource, cell(present.request(), advised.request(), unit), cell(present.limit(), advised.limit(), unit), used
+            resource,
+            cell(present.request(), advised.request(), unit),
+            cell(present.limit(), advised.limit(), unit),
+            used
         };
     }
 
     private static String cell(long present, long advised, LongFunction<Quantity> unit) {
-        return (present == 0 ? "none" : unit.apply(present).toString()) + (advised == present ? "" : " -> " + unit.apply(advised));
+        return (present == 0 ? "none" : unit.apply(present).toString())
+                + (advised == present ? "" : " -> " + unit.apply(advised));
     }
 
     private static Stream<String> changed(String resource, long present, long advised, LongFunction<Quantity> unit) {

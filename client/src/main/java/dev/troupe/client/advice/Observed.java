@@ -17,7 +17,8 @@ import java.util.stream.DoubleStream;
  * @param memoryBytes the peak
  * @param oomLimitBytes the highest limit under which it was killed for lack of memory
  */
-record Observed(Duration measured, long millicores, double throttled, long memoryBytes, long oomKills, long oomLimitBytes) {
+record Observed(
+        Duration measured, long millicores, double throttled, long memoryBytes, long oomKills, long oomLimitBytes) {
     static final String METRICS = "cpu,memory,throttled,seconds,throttledLimit,oomKills,oomLimit";
 
     private static final double PERCENTILE = 0.95;
@@ -32,8 +33,11 @@ record Observed(Duration measured, long millicores, double throttled, long memor
             if (Json.text(series.path("labels"), "container").equals(container)) {
                 String metric = Json.text(series, "metric");
                 Map<Long, Double> steps = metrics.computeIfAbsent(metric, _ -> new HashMap<>());
-                series.path("points").forEach(point -> steps.merge(
-                        point.path(0).asLong(), point.path(1).asDouble(), metric.equals("oomKills") ? Double::sum : Math::max));
+                series.path("points")
+                        .forEach(point -> steps.merge(
+                                point.path(0).asLong(),
+                                point.path(1).asDouble(),
+                                metric.equals("oomKills") ? Double::sum : Math::max));
             }
         }
         Function<String, DoubleStream> values = metric ->

@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe advise}. */
 @Command(
         name = "advise",
-        description = "Compares the requests and limits of workloads with their usage in the last week, and prints a patch for"
-                + " kubectl patch --patch-file. Changes nothing.")
+        description =
+                "Compares the requests and limits of workloads with their usage in the last week, and prints a patch for"
+                        + " kubectl patch --patch-file. Changes nothing.")
 public final class AdviseCommand implements Callable<Integer> {
     private static final List<String> WORKLOADS =
             List.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.DAEMON_SETS, Resources.CRON_JOBS);
@@ -54,7 +55,8 @@ public final class AdviseCommand implements Callable<Integer> {
                 HistoryClient history = new HistoryClient(credentials)) {
             List<StoredObject> workloads = resources.stream()
                     .flatMap(resource -> new ListedObjects(api).list(resource, where).stream())
-                    .filter(workload -> object.isEmpty() || workload.key().name().equals(name))
+                    .filter(workload ->
+                            object.isEmpty() || workload.key().name().equals(name))
                     .toList();
             if (workloads.isEmpty()) {
                 throw new IOException("namespace " + where + " has no "
@@ -84,12 +86,18 @@ public final class AdviseCommand implements Callable<Integer> {
         String wanted = parts[0].toLowerCase(Locale.ROOT);
         return WORKLOADS.stream()
                 .map(Kinds.builtIn()::get)
-                .filter(kind -> parts.length == 2 && (kind.shortNames().contains(wanted)
-                        || List.of(kind.plural(), kind.singular(), kind.resource(), kind.singular() + '.' + kind.group())
-                                .contains(wanted)))
+                .filter(kind -> parts.length == 2
+                        && (kind.shortNames().contains(wanted)
+                                || List.of(
+                                                kind.plural(),
+                                                kind.singular(),
+                                                kind.resource(),
+                                                kind.singular() + '.' + kind.group())
+                                        .contains(wanted)))
                 .map(KindDefinition::resource)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "specify a Deployment, StatefulSet, DaemonSet or CronJob as KIND/NAME, not as \"" + object + '"'));
+                        "specify a Deployment, StatefulSet, DaemonSet or CronJob as KIND/NAME, not as \"" + object
+                                + '"'));
     }
 }

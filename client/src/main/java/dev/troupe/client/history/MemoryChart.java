@@ -27,8 +27,12 @@ final class MemoryChart {
         for (JsonNode point : points) {
             long bytes = point.path(1).asLong();
             int filled = (int) Math.round((double) WIDTH * bytes / full);
-            lines.add(String.format(Locale.ROOT, "  %s  %8.1fMi  %s", time.apply(Instant.ofEpochSecond(point.path(0).asLong())),
-                    bytes / MIB, "#".repeat(filled) + ".".repeat(WIDTH - filled)));
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "  %s  %8.1fMi  %s",
+                    time.apply(Instant.ofEpochSecond(point.path(0).asLong())),
+                    bytes / MIB,
+                    "#".repeat(filled) + ".".repeat(WIDTH - filled)));
         }
         if (!points.isEmpty()) {
             lines.add("  " + time.apply(Instant.parse(Json.text(memory, "killedAt"))) + "      killed");

@@ -28,7 +28,16 @@ final class AdviceTest {
             guaranteed,           200,  200, 100, true,   10, 0,    200,  200
             only a limit,           0,  200, 100, true,  200, 0.3,  300,  300
             """)
-    void sizesTheCpu(String what, long request, long limit, int hours, boolean complete, long used, double throttled, long newRequest, long newLimit) {
+    void sizesTheCpu(
+            String what,
+            long request,
+            long limit,
+            int hours,
+            boolean complete,
+            long used,
+            double throttled,
+            long newRequest,
+            long newLimit) {
         Observed observed = new Observed(Duration.ofHours(hours), used, throttled, 1, 0, 0);
         assertThat(Sizing.of(request, limit).forCpu(observed, complete)).isEqualTo(new Sizing(newRequest, newLimit));
     }
@@ -42,10 +51,20 @@ final class AdviceTest {
             killed before it was raised, 80,   96, 100,  10, 64,  80,   96
             not measured,               512, 1024, 100,   0,  0, 512, 1024
             """)
-    void sizesTheMemory(String what, long request, long limit, int hours, long peak, long killedAt, long newRequest, long newLimit) {
+    void sizesTheMemory(
+            String what,
+            long request,
+            long limit,
+            int hours,
+            long peak,
+            long killedAt,
+            long newRequest,
+            long newLimit) {
         long mib = Sizing.MIB;
-        Observed observed = new Observed(Duration.ofHours(hours), 0, 0, peak * mib, Long.signum(killedAt), killedAt * mib);
-        assertThat(Sizing.of(request * mib, limit * mib).forMemory(observed, true)).isEqualTo(new Sizing(newRequest * mib, newLimit * mib));
+        Observed observed =
+                new Observed(Duration.ofHours(hours), 0, 0, peak * mib, Long.signum(killedAt), killedAt * mib);
+        assertThat(Sizing.of(request * mib, limit * mib).forMemory(observed, true))
+                .isEqualTo(new Sizing(newRequest * mib, newLimit * mib));
     }
 
     private static ObjectNode json(String text) {
@@ -55,7 +74,9 @@ final class AdviceTest {
     private static void add(ObjectNode usage, String metric, String pod, IntToDoubleFunction value) {
         ObjectNode series = usage.withArray("series").addObject().put("metric", metric);
         series.putObject("labels").put("pod", pod).put("container", "app");
-        IntStream.range(0, 200).forEach(i -> series.withArray("points").addArray().add(i * 1800).add(value.applyAsDouble(i)));
+        IntStream.range(0, 200)
+                .forEach(
+                        i -> series.withArray("points").addArray().add(i * 1800).add(value.applyAsDouble(i)));
     }
 
     @Test

@@ -52,7 +52,8 @@ public final class PastApi {
     private final HistoryLimits limits;
     private final PastUsages usages;
 
-    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastUsages usages) {
+    public PastApi(
+            HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastUsages usages) {
         this.usages = usages;
         this.parts = parts;
         this.catalogs = catalogs;
@@ -97,7 +98,8 @@ public final class PastApi {
                         throw ApiException.noSuchPath();
                     }
                     PastReader reader = new PastReader(parts, revision, caller, share, requestContext::warnOfBody);
-                    Verb verb = verbs(reader, time.orElseGet(catalog::written), requestContext).find(info, resource);
+                    Verb verb = verbs(reader, time.orElseGet(catalog::written), requestContext)
+                            .find(info, resource);
                     reader.authorize(
                             info.selecting(requestContext.query()),
                             resource.kind().resource());

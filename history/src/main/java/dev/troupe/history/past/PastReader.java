@@ -81,14 +81,16 @@ final class PastReader implements FrozenListVerb.Source {
     @Override
     public List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long most) {
         List<StoredObject> objects = new ArrayList<>();
-        parts.history().collection(revision, filter, wanted.and(key -> visible.shows(authorized.apply(key), revision)), stored -> {
-            StoredObject object = shown(stored);
-            if (filter.test(object)) {
-                share.take(object.body().length);
-                objects.add(object);
-            }
-            return most == 0 || objects.size() < most;
-        });
+        parts.history()
+                .collection(
+                        revision, filter, wanted.and(key -> visible.shows(authorized.apply(key), revision)), stored -> {
+                            StoredObject object = shown(stored);
+                            if (filter.test(object)) {
+                                share.take(object.body().length);
+                                objects.add(object);
+                            }
+                            return most == 0 || objects.size() < most;
+                        });
         List<String> notes =
                 new ArrayList<>(parts.history().space().missing(revision, revision, filter.resource()::equals));
         if (objects.stream().anyMatch(this::lacksContent)) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 /** Adds to an answer of {@code why} the memory of the containers that were killed for lack of it. */
 public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
     private static final int STEPS = 12;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** Below this share of the limit, the readings do not explain the kill. */
     private static final double NEAR_LIMIT = 0.8;
@@ -39,7 +40,7 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
                 .flatMap(list -> pod.view().path("status").path(list).valueStream());
     }
 
-    /** Waits for the pod's node, for some seconds at most. Does nothing for other objects. */
+    /** Waits for the pod's node, for three seconds at most. Does nothing for other objects. */
     public void add(StoredObject pod, UserInfo caller, ObjectNode response) {
         if (!pod.key().resource().equals(Resources.PODS)) {
             return;
@@ -53,7 +54,10 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
                     .flatMap(each -> Stream.ofNullable(each.resources().limits().get("memory")))
                     .forEach(limit -> json.put("limitBytes", limit.value()));
             UsageRights rights = new UsageRights(parts, caller, pod.key().namespace());
-            if (!rights.reaches(UsageRights.PODS, pod.key().name(), pod.metadata().creationTimestamp().getEpochSecond())) {
+            if (!rights.reaches(
+                    UsageRights.PODS,
+                    pod.key().name(),
+                    pod.metadata().creationTimestamp().getEpochSecond())) {
                 json.put("note", "You may not read the usage of this pod (get " + UsageRights.PODS + ").");
             } else if (answers) {
                 answers = addReadings(pod, kill, json);
@@ -75,7 +79,8 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
 
     /** Returns whether the node has answered. */
     private boolean addReadings(StoredObject pod, Kill kill, ObjectNode json) {
-        Resolution resolution = Resolution.at(Duration.between(kill.at(), parts.clock().instant()));
+        Resolution resolution =
+                Resolution.at(Duration.between(kill.at(), parts.clock().instant()));
         // Single readings have their exact time, so none of the previous or the next run is among them.
         long step = resolution == Resolution.FINE ? 1 : resolution.stepSeconds();
         long to = kill.at().getEpochSecond();
@@ -83,10 +88,14 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
         String node = pod.header().nodeName();
         Set<String> subjects = Set.of("Pod/" + pod.key().name());
         PastUsages.Answers answers = nodes.ask(
-                List.of(node), new UsageQuery(Resolution.floor(from, step), to, step, pod.key().namespace(), 0, subjects));
+                List.of(node),
+                new UsageQuery(Resolution.floor(from, step), to, step, pod.key().namespace(), 0, subjects),
+                TIMEOUT);
         UsageTable table = answers.tables().get(node);
         if (table == null) {
-            json.put("note", "Node " + node + " gives no readings: " + answers.missing().get(node) + '.');
+            json.put(
+                    "note",
+                    "Node " + node + " gives no readings: " + answers.missing().get(node) + '.');
             return false;
         }
         NavigableMap<Long, Long> memory = new TreeMap<>();
@@ -104,13 +113,16 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
         return true;
     }
 
-    private static Optional<String> note(Kill kill, NavigableMap<Long, Long> memory, Resolution resolution, long limit) {
+    private static Optional<String> note(
+            Kill kill, NavigableMap<Long, Long> memory, Resolution resolution, long limit) {
         long ran = Duration.between(kill.started(), kill.at()).toSeconds();
         int interval = Resolution.FINE.stepSeconds();
         if (memory.isEmpty()) {
-            return Optional.of(ran <= 2L * interval
-                    ? "It ran for only " + ran + " s, and was not measured: nodes read the memory every " + interval + " s."
-                    : "The node has no readings of that time.");
+            return Optional.of(
+                    ran <= 2L * interval
+                            ? "It ran for only " + ran + " s, and was not measured: nodes read the memory every "
+                                    + interval + " s."
+                            : "The node has no readings of that time.");
         }
         if (resolution != Resolution.FINE) {
             return Optional.of("Each value is the highest reading in " + resolution.stepSeconds() / 60
@@ -119,6 +131,7 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
         return memory.lastEntry().getValue() >= limit * NEAR_LIMIT
                 ? Optional.empty()
                 : Optional.of("The last reading is well below the limit. The memory grew in the "
-                        + (kill.at().getEpochSecond() - memory.lastKey()) + " s after it, or the node itself ran out of memory.");
+                        + (kill.at().getEpochSecond() - memory.lastKey())
+                        + " s after it, or the node itself ran out of memory.");
     }
 }

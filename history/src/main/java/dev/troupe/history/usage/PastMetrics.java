@@ -50,17 +50,22 @@ public record PastMetrics(PastUsages nodes, Instant time, Instant now, Consumer<
         }
         ResourceKey first = objects.getFirst().key();
         boolean pods = first.resource().equals(Resources.PODS);
-        String namespace = objects.stream().allMatch(each -> each.key().namespace().equals(first.namespace()))
-                ? first.namespace()
-                : "";
+        String namespace =
+                objects.stream().allMatch(each -> each.key().namespace().equals(first.namespace()))
+                        ? first.namespace()
+                        : "";
         long step = Resolution.at(Duration.between(time, now)).stepSeconds();
         long from = Resolution.floor(time.getEpochSecond() - REACH_SECONDS, step);
         Set<String> subjects = Set.of(pods ? UsageQuery.ALL_CONTAINERS : UsageQuery.ALL_NODES);
         PastUsages.Answers answers =
                 nodes.ask(names, new UsageQuery(from, time.getEpochSecond() + 1, step, namespace, 0, subjects));
         Map<String, ResourceUsage> latest = new HashMap<>();
-        answers.tables().values().forEach(table -> table.series().forEach((source, points) -> latest(points)
-                .ifPresent(usage -> latest.put(pods ? source.uid() + '/' + source.part() : source.name(), usage))));
+        answers.tables()
+                .values()
+                .forEach(table -> table.series()
+                        .forEach((source, points) -> latest(points)
+                                .ifPresent(usage ->
+                                        latest.put(pods ? source.uid() + '/' + source.part() : source.name(), usage))));
         List<NodeUsage> usages = objects.stream()
                 .flatMap(object -> pods ? pod(object, latest).stream() : node(object, latest).stream())
                 .toList();
@@ -99,7 +104,9 @@ public record PastMetrics(PastUsages nodes, Instant time, Instant now, Consumer<
     private Optional<NodeUsage> pod(StoredObject pod, Map<String, ResourceUsage> latest) {
         String uid = MirrorPods.uidOnNode(pod);
         List<ContainerUsage> containers = new ArrayList<>();
-        for (JsonNode status : MemoryBeforeKill.statuses(pod).filter(each -> each.path("state").has("running")).toList()) {
+        for (JsonNode status : MemoryBeforeKill.statuses(pod)
+                .filter(each -> each.path("state").has("running"))
+                .toList()) {
             ResourceUsage usage = latest.get(uid + '/' + Json.text(status, "name"));
             if (usage == null) {
                 return Optional.empty();

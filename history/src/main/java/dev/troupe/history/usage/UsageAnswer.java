@@ -30,12 +30,14 @@ final class UsageAnswer {
     UsageAnswer(PastUsages.Answers answers, UsageQuery query, Predicate<UsageSource> visible) {
         this.answers = answers;
         this.query = query;
-        answers.tables().values().forEach(table -> table.series().forEach((source, points) -> {
-            if (visible.test(source)) {
-                byLabels.computeIfAbsent(new TreeMap<>(labels(source)), _ -> new ArrayList<>())
-                        .add(new Part(source.type(), points));
-            }
-        }));
+        answers.tables()
+                .values()
+                .forEach(table -> table.series().forEach((source, points) -> {
+                    if (visible.test(source)) {
+                        byLabels.computeIfAbsent(new TreeMap<>(labels(source)), _ -> new ArrayList<>())
+                                .add(new Part(source.type(), points));
+                    }
+                }));
     }
 
     private Map<String, String> labels(UsageSource source) {
@@ -76,8 +78,9 @@ final class UsageAnswer {
 
     private static Map<Long, Double> merge(Metric metric, List<Part> parts) {
         Map<Long, Double> values = new TreeMap<>();
-        parts.stream().filter(part -> metric.isOf(part.type())).forEach(part -> part.points()
-                .forEach((time, point) -> {
+        parts.stream()
+                .filter(part -> metric.isOf(part.type()))
+                .forEach(part -> part.points().forEach((time, point) -> {
                     if (!Double.isNaN(metric.of(point))) {
                         values.merge(time, metric.of(point), metric::combine);
                     }

@@ -41,8 +41,11 @@ public final class UsageRoute implements HistoryRoute {
     private static final Set<String> WORKLOADS =
             Set.of("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job", "CronJob");
     private static final Set<String> OTHERS = Set.of(
-            Resources.PERSISTENT_VOLUME_CLAIMS, Resources.SERVICES, Resources.INGRESSES,
-            "httproutes.gateway.networking.k8s.io", "grpcroutes.gateway.networking.k8s.io");
+            Resources.PERSISTENT_VOLUME_CLAIMS,
+            Resources.SERVICES,
+            Resources.INGRESSES,
+            "httproutes.gateway.networking.k8s.io",
+            "grpcroutes.gateway.networking.k8s.io");
 
     private final HistoryParts parts;
     private final PastUsages nodes;
@@ -68,7 +71,8 @@ public final class UsageRoute implements HistoryRoute {
 
     private UsageAnswer answer(Query query, UserInfo caller) {
         String namespace = query.text("namespace").isEmpty() ? "default" : query.text("namespace");
-        ResourceKey key = ResourceArgument.parse(query.text("object"), namespace, parts.kinds()).getFirst();
+        ResourceKey key = ResourceArgument.parse(query.text("object"), namespace, parts.kinds())
+                .getFirst();
         KindDefinition kind = parts.kinds().find(key.resource());
         if (kind == null) {
             throw noUsage(key);
@@ -82,12 +86,14 @@ public final class UsageRoute implements HistoryRoute {
             throw ApiException.badRequest("since: " + since + " is after the end of the period, " + until);
         }
         long to = Math.min(until.getEpochSecond(), now.getEpochSecond()) + 1;
-        long from = Math.max(since.getEpochSecond(), now.minus(Resolution.COARSE.kept()).getEpochSecond());
+        long from = Math.max(
+                since.getEpochSecond(), now.minus(Resolution.COARSE.kept()).getEpochSecond());
         long step = step(from, to, now);
         long start = Math.max(Resolution.floor(from, step), visibleFrom);
         Set<String> subjects = new HashSet<>(Set.of(kind.kind() + '/' + key.name()));
         if (!OTHERS.contains(kind.resource())) {
-            services(key).filter(name -> rights.reaches(Resources.SERVICES, name, start))
+            services(key)
+                    .filter(name -> rights.reaches(Resources.SERVICES, name, start))
                     .forEach(name -> subjects.add("Service/" + name));
         }
         List<String> asked = key.resource().equals(Resources.NODES)
@@ -97,7 +103,8 @@ public final class UsageRoute implements HistoryRoute {
                         .toList();
         LongFunction<UsageAnswer> inSteps = length -> {
             UsageQuery question = new UsageQuery(start, to, length, key.namespace(), visibleFrom, subjects);
-            return new UsageAnswer(nodes.ask(asked, question), question, source -> shows(source, kind, key, rights, start));
+            return new UsageAnswer(
+                    nodes.ask(asked, question), question, source -> shows(source, kind, key, rights, start));
         };
         try {
             return inSteps.apply(step);
@@ -110,7 +117,8 @@ public final class UsageRoute implements HistoryRoute {
     }
 
     /** A pod, Node or Service can be the controller of pods, but its rights do not cover them. */
-    private static boolean shows(UsageSource source, KindDefinition kind, ResourceKey key, UsageRights rights, long start) {
+    private static boolean shows(
+            UsageSource source, KindDefinition kind, ResourceKey key, UsageRights rights, long start) {
         boolean own = isWorkload(kind) || source.object().equals(kind.kind() + '/' + key.name());
         return switch (source.type()) {
             case CONTAINER -> own;
@@ -119,19 +127,26 @@ public final class UsageRoute implements HistoryRoute {
                         && rights.reaches(Resources.PERSISTENT_VOLUME_CLAIMS, source.part(), start);
             case NODE -> key.resource().equals(Resources.NODES);
             // A custom kind may be named as a route or Service is.
-            case ROUTE -> OTHERS.contains(key.resource())
-                    || rights.reaches(Resources.SERVICES, source.part().substring(source.part().indexOf('/') + 1), start);
+            case ROUTE ->
+                OTHERS.contains(key.resource())
+                        || rights.reaches(
+                                Resources.SERVICES,
+                                source.part().substring(source.part().indexOf('/') + 1),
+                                start);
         };
     }
 
     /** A custom resource can be the controller of pods. */
     private static boolean isWorkload(KindDefinition kind) {
-        return kind.isCustom() ? kind.namespaced() && !OTHERS.contains(kind.resource()) : WORKLOADS.contains(kind.kind());
+        return kind.isCustom()
+                ? kind.namespaced() && !OTHERS.contains(kind.resource())
+                : WORKLOADS.contains(kind.kind());
     }
 
     /** The shortest that the nodes have for the whole period, and that gives not too many points. */
     private static long step(long from, long to, Instant now) {
-        int finest = Resolution.at(Duration.ofSeconds(now.getEpochSecond() - from)).stepSeconds();
+        int finest =
+                Resolution.at(Duration.ofSeconds(now.getEpochSecond() - from)).stepSeconds();
         return STEPS.stream()
                 .filter(step -> step % finest == 0 && (to - from) / step <= MAX_STEPS)
                 .findFirst()
@@ -173,13 +188,16 @@ public final class UsageRoute implements HistoryRoute {
         if (key.namespace().isEmpty() || !(parts.feed().find(key).orElse(null) instanceof StoredObject object)) {
             return Stream.empty();
         }
-        JsonNode pod = key.resource().equals(Resources.PODS) ? object.view() : object.view().at("/spec/template");
+        JsonNode pod = key.resource().equals(Resources.PODS)
+                ? object.view()
+                : object.view().at("/spec/template");
         JsonNode labels = pod.path("metadata").path("labels");
         return parts.feed().list(FeedFilter.of(Resources.SERVICES).inNamespace(key.namespace())).objects().stream()
                 .filter(service -> {
                     JsonNode selector = service.view().at("/spec/selector");
                     return !selector.isEmpty()
-                            && selector.propertyStream().allMatch(each -> each.getValue().equals(labels.get(each.getKey())));
+                            && selector.propertyStream()
+                                    .allMatch(each -> each.getValue().equals(labels.get(each.getKey())));
                 })
                 .map(service -> service.key().name());
     }

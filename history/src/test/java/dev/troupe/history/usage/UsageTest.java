@@ -53,7 +53,8 @@ final class UsageTest {
         stranger = server.client(null);
         allow("", "paths", "{'nonResourceURLs':['/troupe/*'],'verbs':['get']}");
         create("{'apiVersion':'v1','kind':'Node','metadata':{'name':'here'}}");
-        create("{'apiVersion':'v1','kind':'Node','metadata':{'name':'away'},'status':{'conditions':[{'type':'Ready','status':'Unknown'}]}}");
+        create(
+                "{'apiVersion':'v1','kind':'Node','metadata':{'name':'away'},'status':{'conditions':[{'type':'Ready','status':'Unknown'}]}}");
     }
 
     @AfterAll
@@ -80,13 +81,19 @@ final class UsageTest {
     }
 
     private void allow(String verb, String group, String resource, String more) {
-        allow(namespace, namespace + verb + group + resource,
+        allow(
+                namespace,
+                namespace + verb + group + resource,
                 "{'apiGroups':['%s'],'resources':['%s'],'verbs':['%s']%s}".formatted(group, resource, verb, more));
     }
 
     /** Returns the second of its creation. */
     private long createNamespace() {
-        return server.cluster.create(ServerFixture.namespace(namespace)).metadata().creationTimestamp().getEpochSecond();
+        return server.cluster
+                .create(ServerFixture.namespace(namespace))
+                .metadata()
+                .creationTimestamp()
+                .getEpochSecond();
     }
 
     private UsageSource source(UsageSource.Type type, String pod, long created, String part, String owner) {
@@ -114,16 +121,26 @@ final class UsageTest {
     }
 
     private static JsonNode asBob(String path) throws Exception {
-        HttpRequest request = server.request(path).header("Authorization", "Bearer " + ServerFixture.BOB_TOKEN).build();
-        return Json.read(stranger.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        HttpRequest request = server.request(path)
+                .header("Authorization", "Bearer " + ServerFixture.BOB_TOKEN)
+                .build();
+        return Json.read(
+                stranger.send(request, HttpResponse.BodyHandlers.ofString()).body());
     }
 
     /** Each as {@code METRIC LABELS VALUES}. */
     private static List<String> series(JsonNode answer) {
         assertThat(answer.has("series")).as("%s", answer).isTrue();
-        return answer.path("series").valueStream()
-                .map(each -> Json.text(each, "metric") + ' ' + Json.texts(each.path("labels")) + ' '
-                        + each.path("points").valueStream().map(point -> point.path(1).asText()).toList())
+        return answer.path("series")
+                .valueStream()
+                .map(each -> Json.text(each, "metric")
+                        + ' '
+                        + Json.texts(each.path("labels"))
+                        + ' '
+                        + each.path("points")
+                                .valueStream()
+                                .map(point -> point.path(1).asText())
+                                .toList())
                 .toList();
     }
 
@@ -132,11 +149,20 @@ final class UsageTest {
                 + "'spec':{'selector':{'matchLabels':{'a':'b'}},'template':{'metadata':{'labels':{'a':'b'}},"
                 + "'spec':{'containers':[{'name':'c','image':'i'}]}}}}");
         for (String name : List.of("b", "other")) {
-            create("{'apiVersion':'v1','kind':'Service','metadata':{'namespace':'%s','name':'%s'},".formatted(namespace, name)
+            create("{'apiVersion':'v1','kind':'Service','metadata':{'namespace':'%s','name':'%s'},"
+                            .formatted(namespace, name)
                     + "'spec':{'clusterIP':'None','selector':{'a':'" + name + "'}}}");
-            record(time, UsageSource.of(UsageSource.Type.ROUTE, namespace, "Ingress/door", namespace + '/' + name),
-                    new UsagePoint().add(Measure.MILLIS, 10_000).add(Measure.REQUESTS, 50).add(Measure.ERRORS, 5));
-            record(time, source(UsageSource.Type.CLAIM, name, 0, "data", ""), new UsagePoint().add(Measure.VOLUME_BYTES, 7));
+            record(
+                    time,
+                    UsageSource.of(UsageSource.Type.ROUTE, namespace, "Ingress/door", namespace + '/' + name),
+                    new UsagePoint()
+                            .add(Measure.MILLIS, 10_000)
+                            .add(Measure.REQUESTS, 50)
+                            .add(Measure.ERRORS, 5));
+            record(
+                    time,
+                    source(UsageSource.Type.CLAIM, name, 0, "data", ""),
+                    new UsagePoint().add(Measure.VOLUME_BYTES, 7));
         }
     }
 
@@ -144,21 +170,34 @@ final class UsageTest {
     void mergesTheStepsOfAWorkloadAndNamesMissingNodes() throws Exception {
         createNamespace();
         recordClaimAndRoute(base);
-        record(base + 1, container("gone"), used(100, 3).add(Measure.PERIODS, 100).add(Measure.THROTTLED_PERIODS, 50));
-        record(base + 11, container("gone"), used(300, 1).add(Measure.PERIODS, 100).add(Measure.RESTARTS, 1));
+        record(
+                base + 1,
+                container("gone"),
+                used(100, 3).add(Measure.PERIODS, 100).add(Measure.THROTTLED_PERIODS, 50));
+        record(
+                base + 11,
+                container("gone"),
+                used(300, 1).add(Measure.PERIODS, 100).add(Measure.RESTARTS, 1));
         JsonNode answer = server.json(path("deploy/web&since=5h"));
         assertThat(answer.path("stepSeconds").asInt()).isEqualTo(60);
         assertThat(answer.at("/series/0/points/0/0").asLong()).isEqualTo(base);
-        assertThat(series(answer)).containsExactly(
-                "cpu [c, gone] [0.2]", "memory [c, gone] [3145728]", "throttled [c, gone] [0.25]", "restarts [c, gone] [1]",
-                "volume [data] [7]", "requests [door, b] [5]", "errors [door, b] [0.5]");
+        assertThat(series(answer))
+                .containsExactly(
+                        "cpu [c, gone] [0.2]",
+                        "memory [c, gone] [3145728]",
+                        "throttled [c, gone] [0.25]",
+                        "restarts [c, gone] [1]",
+                        "volume [data] [7]",
+                        "requests [door, b] [5]",
+                        "errors [door, b] [0.5]");
         assertThat(answer.path("missing")).containsExactly(json("{'node':'away','reason':'it does not answer'}"));
         assertThat(series(server.json(path("pod/gone&metrics=cpu")))).containsExactly("cpu [c, gone] [0.1, 0.3]");
         assertThat(series(server.json(path("pod/gone&since=5m")))).isEmpty();
         assertThat(series(server.json(path("pvc/data")))).containsExactly("volume [data] [7]");
         assertThat(series(server.json(path("svc/other&metrics=errors")))).containsExactly("errors [door, other] [0.5]");
         assertThat(series(server.json(path("ingress/door")))).hasSize(4);
-        assertThat(server.json(path("deploy/web&since=30d")).path("stepSeconds").asInt()).isEqualTo(1800);
+        assertThat(server.json(path("deploy/web&since=30d")).path("stepSeconds").asInt())
+                .isEqualTo(1800);
     }
 
     @Test
@@ -198,7 +237,10 @@ final class UsageTest {
             frames.writeBytes(writer.frame(base + i * 10L, 10, pods));
         }
         server.nodes.frames = frames.toByteArray();
-        assertThat(server.json(path("deploy/web&metrics=volume")).path("stepSeconds").asInt()).isEqualTo(120);
+        assertThat(server.json(path("deploy/web&metrics=volume"))
+                        .path("stepSeconds")
+                        .asInt())
+                .isEqualTo(120);
         IntStream.range(0, UsageTable.MAX_POINTS).forEach(i -> pods.put(container("q" + i), used(1, 1)));
         frames.writeBytes(writer.frame(base, 10, pods));
         server.nodes.frames = frames.toByteArray();
@@ -208,16 +250,21 @@ final class UsageTest {
     private StoredObject pod(String name, String node, String status) {
         return StoredObject.of(
                 new ResourceKey(Resources.PODS, namespace, name),
-                json(("{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'%s','name':'%s','uid':'u-%s'},'spec':{'nodeName':'%s',"
-                                + "'containers':[{'name':'c','resources':{'limits':{'memory':'64Mi'}}}]},"
-                                + "'status':{'containerStatuses':[{'name':'c',%s}]}}")
-                        .formatted(namespace, name, name, node, status)));
+                json(
+                        ("{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'%s','name':'%s','uid':'u-%s'},'spec':{'nodeName':'%s',"
+                                        + "'containers':[{'name':'c','resources':{'limits':{'memory':'64Mi'}}}]},"
+                                        + "'status':{'containerStatuses':[{'name':'c',%s}]}}")
+                                .formatted(namespace, name, name, node, status)));
     }
 
     @Test
     void servesTheMetricsApiOfThePast() throws Exception {
         String running = "'state':{'running':{}}";
-        server.history.states.put(5L, List.of(pod("gone", "here", running).at(4), pod("far", "away", running).at(5)));
+        server.history.states.put(
+                5L,
+                List.of(
+                        pod("gone", "here", running).at(4),
+                        pod("far", "away", running).at(5)));
         record(base, container("gone"), used(100, 1));
         record(base + 10, container("gone"), used(200, 2));
         record(base + 10, source(UsageSource.Type.CONTAINER, "gone", 0, "init", ""), used(900, 9));
@@ -228,31 +275,39 @@ final class UsageTest {
         assertThat(Json.read(answer.body()).findValues("containers"))
                 .hasToString("[[{\"name\":\"c\",\"usage\":{\"cpu\":\"200m\",\"memory\":\"2Mi\"}}]]");
         assertThat(answer.headers().allValues("Warning").toString()).contains("the usage on node away is missing");
-        assertThat(server.get("/troupe/at/5@" + Instant.ofEpochSecond(base + 600) + pods).headers().allValues("Warning").toString())
+        assertThat(server.get("/troupe/at/5@" + Instant.ofEpochSecond(base + 600) + pods)
+                        .headers()
+                        .allValues("Warning")
+                        .toString())
                 .contains("no usage was recorded");
         assertThat(asBob(then).path("code").asInt()).isEqualTo(403);
     }
 
     private JsonNode whyKilled(String name, long started, long killed) throws Exception {
-        String status = "'restartCount':1,'lastState':{'terminated':{'reason':'OOMKilled','startedAt':'%s','finishedAt':'%s'}}"
-                .formatted(Instant.ofEpochSecond(base + started), Instant.ofEpochSecond(base + killed));
+        String status =
+                "'restartCount':1,'lastState':{'terminated':{'reason':'OOMKilled','startedAt':'%s','finishedAt':'%s'}}"
+                        .formatted(Instant.ofEpochSecond(base + started), Instant.ofEpochSecond(base + killed));
         JournalEntry entry = new JournalEntry(ChangeType.CREATED, FakeHistory.NO_EVENT, pod(name, "here", status));
         entry.committedAt(server.history.entries.size() + 4L);
         server.history.entries.add(entry);
-        return server.json("/troupe/why?namespace=" + namespace + "&object=pod/" + name).at("/memory/0");
+        return server.json("/troupe/why?namespace=" + namespace + "&object=pod/" + name)
+                .at("/memory/0");
     }
 
     @Test
     void whyShowsTheMemoryOfTheKilledRunOrSaysWhyNot() throws Exception {
-        Map.of(1, 5, 11, 20, 21, 60, 28, 1).forEach((second, mebibytes) -> record(base + second, container("p"), used(1, mebibytes)));
+        Map.of(1, 5, 11, 20, 21, 60, 28, 1)
+                .forEach((second, mebibytes) -> record(base + second, container("p"), used(1, mebibytes)));
         JsonNode slow = whyKilled("p", 3, 25);
-        assertThat(slow.path("points").valueStream().map(point -> point.path(1).asLong() / MIB)).containsExactly(20L, 60L);
+        assertThat(slow.path("points").valueStream().map(point -> point.path(1).asLong() / MIB))
+                .containsExactly(20L, 60L);
         assertThat(slow.path("limitBytes").asLong()).isEqualTo(64 * MIB);
         assertThat(slow.has("note")).isFalse();
         assertThat(Json.text(whyKilled("p", 3, 18), "note")).contains("well below the limit", "7 s after it");
         assertThat(Json.text(whyKilled("p", 13, 15), "note")).contains("only 2 s");
         allow("", "get-pods", "{'apiGroups':[''],'resources':['pods'],'verbs':['get']}");
-        JsonNode hidden = asBob("/troupe/why?namespace=" + namespace + "&object=pod/p").at("/memory/0");
+        JsonNode hidden =
+                asBob("/troupe/why?namespace=" + namespace + "&object=pod/p").at("/memory/0");
         assertThat(hidden.has("points")).isFalse();
         assertThat(Json.text(hidden, "note")).startsWith("You may not");
     }

@@ -88,34 +88,41 @@ class ITUsageHistory {
         awaitTrue("throttling is recorded", () -> highest("deploy/web", "throttled") > 0.1);
         awaitTrue("memory is recorded", () -> highest("deploy/web", "memory") > 19e6);
         awaitTrue("the claim is recorded", () -> highest("pvc/data", "volume") > 9e6);
-        awaitTrue("errors are recorded", () -> WorkerIngress.page(new Socket(cluster.address("node-2"), 80), "web.example").startsWith("5")
-                && highest("deploy/web", "errors") > 0);
+        awaitTrue(
+                "errors are recorded",
+                () -> WorkerIngress.page(new Socket(cluster.address("node-2"), 80), "web.example")
+                                .startsWith("5")
+                        && highest("deploy/web", "errors") > 0);
         assertThat(highest("ingress/door", "requests")).isPositive();
         assertThat(highest("node/node-1", "cpu")).isPositive();
-        Path past = Files.writeString(files.resolve("past"), troupe.run("at", Instant.now().toString()));
+        Path past = Files.writeString(
+                files.resolve("past"), troupe.run("at", Instant.now().toString()));
         String pod = kubectl.run("get", "pods", "-o", "jsonpath={.items[0].metadata.name}");
 
         kubectl.attempt("", "exec", pod, "-c", "greedy", "--", "sh", "-c", "echo > /go");
         awaitTrue("the restart is recorded", () -> highest("pod/" + pod, "restarts") == 1);
-        assertThat(shown(troupe.run("why", "pod/" + pod)))
-                .containsSubsequence("The memory of container greedy before it was killed (limit 32Mi):", "Mi  ####", "killed");
-        Path patch = Files.writeString(files.resolve("patch"), shown(troupe.run("advise", "deploy/web")));
+        assertThat(troupe.run("why", "pod/" + pod))
+                .containsSubsequence(
+                        "The memory of container greedy before it was killed (limit 32Mi):", "Mi  ####", "killed");
+        Path patch = Files.writeString(files.resolve("patch"), troupe.run("advise", "deploy/web"));
         kubectl.run("patch", "deploy/web", "--patch-file", patch.toString());
-        assertThat(kubectl.run("get", "deploy/web", "-o", "jsonpath={.spec.template.spec.containers[1].resources.limits.memory}"))
+        assertThat(kubectl.run(
+                        "get",
+                        "deploy/web",
+                        "-o",
+                        "jsonpath={.spec.template.spec.containers[1].resources.limits.memory}"))
                 .isEqualTo("48Mi");
-        assertThat(shown(troupe.run("advise"))).contains("No change is advised.");
+        assertThat(troupe.run("advise")).contains("No change is advised.");
 
         kubectl.run("delete", "deploy/web", "--cascade=foreground");
         cluster.node("node-2").kill();
-        assertThat(shown(usage("deploy/web").toString())).contains("\"missing\":[{\"node\":\"node-2\"");
+        assertThat(usage("deploy/web").toString()).contains("\"missing\":[{\"node\":\"node-2\"");
         cluster.node("node-2").start();
         awaitTrue("the node answers again", () -> highest("deploy/web", "oomKills") == 1);
-        assertThat(shown(kubectl.with(past).run("top", "pods", "--containers"))).containsPattern(pod + " +greedy +\\d+m +(19|2\\d)Mi");
-        assertThat(shown(kubectl.with(past).run("top", "nodes"))).containsPattern("node-1 +\\d+m").containsPattern("node-2 +\\d+m");
-    }
-
-    private static String shown(String output) {
-        System.out.println(output);
-        return output;
+        assertThat(kubectl.with(past).run("top", "pods", "--containers"))
+                .containsPattern(pod + " +greedy +\\d+m +(19|2\\d)Mi");
+        assertThat(kubectl.with(past).run("top", "nodes"))
+                .containsPattern("node-1 +\\d+m")
+                .containsPattern("node-2 +\\d+m");
     }
 }

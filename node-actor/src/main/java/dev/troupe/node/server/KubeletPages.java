@@ -60,7 +60,8 @@ final class KubeletPages {
                 local.lastLines(requestContext.query().text("uid")).thenApply(json -> Answer.json(OK, json));
             case UsageUris.PATH ->
                 local.pastUsage(UsageUris.read(requestContext.query()))
-                        .thenApply(table -> new Answer(OK, "application/octet-stream", table.encode(), List.of(), Map.of()));
+                        .thenApply(table ->
+                                new Answer(OK, "application/octet-stream", table.encode(), List.of(), Map.of()));
             case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(

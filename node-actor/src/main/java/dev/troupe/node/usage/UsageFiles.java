@@ -86,14 +86,17 @@ final class UsageFiles {
             }
             ByteBuffer frame = ByteBuffer.wrap(writer.frame(time, Resolution.FINE.stepSeconds(), points));
             if (length + frame.remaining() > maxBytes / HOUR_SHARE) {
-                throw new IOException("the file of this hour has reached its limit of " + maxBytes / HOUR_SHARE + " bytes");
+                throw new IOException(
+                        "the file of this hour has reached its limit of " + maxBytes / HOUR_SHARE + " bytes");
             }
             channel.position(length);
             while (frame.hasRemaining()) {
                 length += channel.write(frame);
             }
             if (writer.overflowed()) {
-                FAILURES.warn("record all usage in", directory,
+                FAILURES.warn(
+                        "record all usage in",
+                        directory,
                         "this hour has more than " + MAX_SOURCES_AN_HOUR + " containers, claims and routes");
             }
         }
@@ -156,7 +159,8 @@ final class UsageFiles {
             long time = Resolution.floor(reader.time(), step);
             Map<UsageSource, UsagePoint> points = new LinkedHashMap<>();
             do {
-                reader.points((source, point) -> points.computeIfAbsent(source, _ -> new UsagePoint()).add(point));
+                reader.points((source, point) ->
+                        points.computeIfAbsent(source, _ -> new UsagePoint()).add(point));
                 more = reader.next();
             } while (more && Resolution.floor(reader.time(), step) == time);
             out.write(coarse.frame(time, step, points));

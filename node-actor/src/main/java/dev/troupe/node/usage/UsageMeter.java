@@ -74,7 +74,11 @@ public final class UsageMeter {
      * @param runtimePid the id of the runtime's process, if it has one
      * @param routes reads the counters of this node's proxy
      */
-    public UsageMeter(NodeAgentSettings settings, ContainerRuntime runtime, Supplier<Optional<Long>> runtimePid, Supplier<Map<UsageSource, RouteCount>> routes) {
+    public UsageMeter(
+            NodeAgentSettings settings,
+            ContainerRuntime runtime,
+            Supplier<Optional<Long>> runtimePid,
+            Supplier<Map<UsageSource, RouteCount>> routes) {
         this.settings = settings;
         this.runtime = runtime;
         this.groups = new ControlGroupReader(settings.cgroupMount());

@@ -53,7 +53,8 @@ final class UsageRecorder {
             Map<String, Counters> counters,
             @Nullable Counters machine) {
         if (writing.isDone()) {
-            writing = CompletableFuture.runAsync(() -> record(at, running, counters, machine), Thread::startVirtualThread)
+            writing = CompletableFuture.runAsync(
+                            () -> record(at, running, counters, machine), Thread::startVirtualThread)
                     .exceptionally(failure -> {
                         FAILURES.warn("record the usage in", paths.usage(), failure);
                         return null;
@@ -68,9 +69,12 @@ final class UsageRecorder {
             @Nullable Counters machine) {
         Map<UsageSource, Long> volumes = new HashMap<>();
         measure(volumes, sampler.node(), paths.state());
-        running.keySet().forEach(pod -> VolumeMetrics.claims(pod.header().uid())
-                .forEach((claim, path) -> measure(volumes, UsageSampler.source(UsageSource.Type.CLAIM, pod, claim), path)));
-        files.append(at, sampler.points(new UsageSampler.Reading(at, running, counters, machine, volumes, routes.get())));
+        running.keySet()
+                .forEach(pod -> VolumeMetrics.claims(pod.header().uid())
+                        .forEach((claim, path) ->
+                                measure(volumes, UsageSampler.source(UsageSource.Type.CLAIM, pod, claim), path)));
+        files.append(
+                at, sampler.points(new UsageSampler.Reading(at, running, counters, machine, volumes, routes.get())));
     }
 
     /** A claim that is only a directory on the node's disk is left out: it would seem to use all that this disk holds. */

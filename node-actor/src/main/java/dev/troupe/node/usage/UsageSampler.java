@@ -82,7 +82,9 @@ final class UsageSampler {
                     Counters start = new Counters(container.startedAt(), 0, 0);
                     used(point, counters, earlier.counters().getOrDefault(container.id(), start));
                     if (point.get(Measure.THROTTLED_PERIODS) > 0) {
-                        point.add(Measure.THROTTLED_LIMIT_MILLICORES, limit(pod, container.name(), "cpu").milliValue());
+                        point.add(
+                                Measure.THROTTLED_LIMIT_MILLICORES,
+                                limit(pod, container.name(), "cpu").milliValue());
                     }
                 }
             }
@@ -114,13 +116,18 @@ final class UsageSampler {
         if (earlier != null && now.cpuNanos() >= earlier.cpuNanos() && millis(earlier.at(), now.at()) > 0) {
             point.add(Measure.MILLIS, millis(earlier.at(), now.at()))
                     .add(Measure.CPU_MICROS, (now.cpuNanos() - earlier.cpuNanos()) / NANOS_PER_MICRO)
-                    .add(Measure.PERIODS, now.details().periods() - earlier.details().periods())
-                    .add(Measure.THROTTLED_PERIODS, now.details().throttledPeriods() - earlier.details().throttledPeriods());
+                    .add(
+                            Measure.PERIODS,
+                            now.details().periods() - earlier.details().periods())
+                    .add(
+                            Measure.THROTTLED_PERIODS,
+                            now.details().throttledPeriods() - earlier.details().throttledPeriods());
         }
     }
 
     /** Restarts and kills come from the status, so they count also for instances that no reading has seen. */
-    private void ended(Map<UsageSource, UsagePoint> points, Map<UsageSource, Ends> seen, StoredObject pod, JsonNode status) {
+    private void ended(
+            Map<UsageSource, UsagePoint> points, Map<UsageSource, Ends> seen, StoredObject pod, JsonNode status) {
         int restarts = status.path("restartCount").asInt();
         JsonNode state = status.path("state").path("terminated");
         JsonNode end = state.isObject() ? state : status.path("lastState").path("terminated");
@@ -136,7 +143,9 @@ final class UsageSampler {
                 && !at.isBefore(began)) {
             at(points, source)
                     .add(Measure.OOM_KILLS, 1)
-                    .add(Measure.OOM_LIMIT_BYTES, limit(pod, source.part(), "memory").value());
+                    .add(
+                            Measure.OOM_LIMIT_BYTES,
+                            limit(pod, source.part(), "memory").value());
         }
         seen.put(source, new Ends(restarts, killed));
     }

@@ -56,8 +56,13 @@ final class UsageCostTest {
         long kept = heap() - heap;
         long end = UsageSamplerTest.START.getEpochSecond() + readings * 10L;
         try (Stream<Path> files = Files.list(paths.usage())) {
-            System.out.printf("%d readings: %.4f%% of a core, %d KiB kept, %d KiB allocated for each, %d KiB of files%n",
-                    readings, share * 100, kept / 1024, garbage / 1024, files.mapToLong(file -> file.toFile().length()).sum() / 1024);
+            System.out.printf(
+                    "%d readings: %.4f%% of a core, %d KiB kept, %d KiB allocated for each, %d KiB of files%n",
+                    readings,
+                    share * 100,
+                    kept / 1024,
+                    garbage / 1024,
+                    files.mapToLong(file -> file.toFile().length()).sum() / 1024);
         }
         query(recorder, 0, end, 1800);
         assertThat(query(recorder, end - 3600, end, 10)).isEqualTo(10 * 360);
@@ -67,8 +72,10 @@ final class UsageCostTest {
 
     private int query(UsageRecorder recorder, long from, long to, long step) {
         long cpu = thread.getCurrentThreadCpuTime();
-        int points = recorder.read(new UsageQuery(from, to, step, "shop", 0, Set.of("Deployment/web-0"))).size();
-        System.out.printf("%d points of %d s: %d ms%n", points, step, (thread.getCurrentThreadCpuTime() - cpu) / 1_000_000);
+        int points = recorder.read(new UsageQuery(from, to, step, "shop", 0, Set.of("Deployment/web-0")))
+                .size();
+        System.out.printf(
+                "%d points of %d s: %d ms%n", points, step, (thread.getCurrentThreadCpuTime() - cpu) / 1_000_000);
         return points;
     }
 

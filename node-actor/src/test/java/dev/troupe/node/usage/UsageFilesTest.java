@@ -50,15 +50,23 @@ final class UsageFilesTest {
     }
 
     private UsageTable read(long from, long to) throws IOException {
-        UsageTable table = files.read(new UsageQuery(START + from, START + to, 1, "", 0, Set.of(UsageQuery.ALL_CONTAINERS)));
+        UsageTable table =
+                files.read(new UsageQuery(START + from, START + to, 1, "", 0, Set.of(UsageQuery.ALL_CONTAINERS)));
         return UsageTable.decode(table.encode());
     }
 
     /** Each as {@code POD SECOND MEMORY RESTARTS}. */
     private List<String> points(long from, long to) throws IOException {
         List<String> points = new ArrayList<>();
-        read(from, to).series().forEach((source, series) -> series.forEach((time, point) -> points.add(source.name() + ' '
-                + (time - START) + ' ' + point.get(Measure.MEMORY_BYTES) + ' ' + point.get(Measure.RESTARTS))));
+        read(from, to)
+                .series()
+                .forEach((source, series) -> series.forEach((time, point) -> points.add(source.name()
+                        + ' '
+                        + (time - START)
+                        + ' '
+                        + point.get(Measure.MEMORY_BYTES)
+                        + ' '
+                        + point.get(Measure.RESTARTS))));
         return points;
     }
 

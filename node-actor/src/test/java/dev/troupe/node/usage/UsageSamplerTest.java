@@ -35,8 +35,9 @@ final class UsageSamplerTest {
                   'ownerReferences':[{'kind':'%s','name':'%s','controller':true}]},
                  'spec':{'containers':[{'name':'c','resources':{'limits':{'cpu':'200m','memory':'1Ki'}}}]},
                  'status':{'containerStatuses':[{'name':'c',%s}]}}""".formatted(
-                name, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)), ownerKind, owner, status);
-        return StoredObject.of(new ResourceKey(Resources.PODS, "shop", name), (ObjectNode) Json.read(text.replace('\'', '"')));
+                        name, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)), ownerKind, owner, status);
+        return StoredObject.of(
+                new ResourceKey(Resources.PODS, "shop", name), (ObjectNode) Json.read(text.replace('\'', '"')));
     }
 
     static Counters counters(Instant at, long cpuNanos, long memory, long periods, long throttled) {
@@ -46,12 +47,15 @@ final class UsageSamplerTest {
     private UsagePoint read(long second, String status, Map<String, Counters> counters) {
         StoredObject pod = pod("p", "ReplicaSet", "web-5d9f7c6b84", status);
         List<RunningContainer> running = List.of(new RunningContainer("id", "c", "", START.minusSeconds(1000), ""));
-        return sampler.points(new UsageSampler.Reading(START.plusSeconds(second), Map.of(pod, running), counters, null, Map.of(), Map.of()))
+        return sampler.points(new UsageSampler.Reading(
+                        START.plusSeconds(second), Map.of(pod, running), counters, null, Map.of(), Map.of()))
                 .getOrDefault(UsageSampler.source(UsageSource.Type.CONTAINER, pod, "c"), new UsagePoint());
     }
 
     private UsagePoint used(long second, long cpuSeconds, long periods, long throttled) {
-        return read(second, "'restartCount':0",
+        return read(
+                second,
+                "'restartCount':0",
                 Map.of("id", counters(START.plusSeconds(second), cpuSeconds * 1_000_000_000, 77, periods, throttled)));
     }
 
@@ -62,7 +66,8 @@ final class UsageSamplerTest {
         assertThat(first.get(Measure.MEMORY_BYTES)).isEqualTo(77);
         UsagePoint second = used(10, 502, 1100, 1025);
         assertThat(second.rate(Measure.CPU_MICROS)).isEqualTo(200_000);
-        assertThat(Stream.of(Measure.PERIODS, Measure.THROTTLED_PERIODS, Measure.THROTTLED_LIMIT_MILLICORES).map(second::get))
+        assertThat(Stream.of(Measure.PERIODS, Measure.THROTTLED_PERIODS, Measure.THROTTLED_LIMIT_MILLICORES)
+                        .map(second::get))
                 .containsExactly(100L, 25L, 200L);
         assertThat(used(-3600, 504, 0, 0).rate(Measure.CPU_MICROS)).isNaN();
         assertThat(used(3600, 506, 0, 0).rate(Measure.CPU_MICROS)).isNaN();
@@ -70,8 +75,9 @@ final class UsageSamplerTest {
     }
 
     private List<Long> ended(long second, int restarts, String field, long killedAt) {
-        String status = "'restartCount':%d,'%s':{'terminated':{'reason':'OOMKilled','containerID':'id%d','finishedAt':'%s'}}"
-                .formatted(restarts, field, killedAt, START.plusSeconds(killedAt));
+        String status =
+                "'restartCount':%d,'%s':{'terminated':{'reason':'OOMKilled','containerID':'id%d','finishedAt':'%s'}}"
+                        .formatted(restarts, field, killedAt, START.plusSeconds(killedAt));
         return Stream.of(Measure.RESTARTS, Measure.OOM_KILLS, Measure.OOM_LIMIT_BYTES)
                 .map(read(second, status, Map.of())::get)
                 .toList();
@@ -86,20 +92,28 @@ final class UsageSamplerTest {
 
     private long requests(long second, long count) {
         Map<UsageSource, RouteCount> routes = Map.of(ROUTE, new RouteCount(count, 0));
-        return sampler.points(new UsageSampler.Reading(START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), routes))
+        return sampler.points(
+                        new UsageSampler.Reading(START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), routes))
                 .getOrDefault(ROUTE, new UsagePoint())
                 .get(Measure.REQUESTS);
     }
 
     @Test
     void countsTheRequestsOfARouteThatWasCreatedAgain() {
-        assertThat(List.of(requests(0, 0), requests(10, 50), requests(20, 70), requests(30, 5))).containsExactly(0L, 50L, 20L, 5L);
+        assertThat(List.of(requests(0, 0), requests(10, 50), requests(20, 70), requests(30, 5)))
+                .containsExactly(0L, 50L, 20L, 5L);
     }
 
     @ParameterizedTest
-    @CsvSource({"ReplicaSet,web-5d9f7c6b84,Deployment/web", "ReplicaSet,web-2,''", "Job,dump-29935200,CronJob/dump", "Job,dump-2,''"})
+    @CsvSource({
+        "ReplicaSet,web-5d9f7c6b84,Deployment/web",
+        "ReplicaSet,web-2,''",
+        "Job,dump-29935200,CronJob/dump",
+        "Job,dump-2,''"
+    })
     void derivesTheWorkload(String kind, String owner, String workload) {
-        UsageSource source = UsageSampler.source(UsageSource.Type.CONTAINER, pod("p", kind, owner, "'ready':true"), "c");
+        UsageSource source =
+                UsageSampler.source(UsageSource.Type.CONTAINER, pod("p", kind, owner, "'ready':true"), "c");
         assertThat(List.of(source.owner(), source.workload())).containsExactly(kind + '/' + owner, workload);
     }
 }

@@ -15,10 +15,15 @@ public final class RouteCounts {
     public static Map<UsageSource, RouteCount> read() {
         Map<UsageSource, RouteCount> counts = new HashMap<>();
         RouteMetrics.REQUESTS.collect().getDataPoints().forEach(counter -> {
-            Function<String, String> label = name -> Objects.requireNonNullElse(counter.getLabels().get(name), "");
+            Function<String, String> label =
+                    name -> Objects.requireNonNullElse(counter.getLabels().get(name), "");
             long requests = (long) counter.getValue();
             counts.merge(
-                    UsageSource.of(UsageSource.Type.ROUTE, label.apply("namespace"), label.apply("kind") + '/' + label.apply("route"), label.apply("service")),
+                    UsageSource.of(
+                            UsageSource.Type.ROUTE,
+                            label.apply("namespace"),
+                            label.apply("kind") + '/' + label.apply("route"),
+                            label.apply("service")),
                     new RouteCount(requests, label.apply("code").startsWith("5") ? requests : 0),
                     RouteCount::plus);
         });

@@ -28,7 +28,10 @@ public enum Resolution {
 
     /** The finest that nodes are sure to have. */
     public static Resolution at(Duration age) {
-        return Stream.of(FINE, MEDIUM).filter(each -> age.compareTo(each.kept()) <= 0).findFirst().orElse(COARSE);
+        return Stream.of(FINE, MEDIUM)
+                .filter(each -> age.compareTo(each.kept()) <= 0)
+                .findFirst()
+                .orElse(COARSE);
     }
 
     /** The start of the step that contains a time. */

@@ -11,7 +11,14 @@ package dev.troupe.protocol.usage;
  * @param workload the Deployment or CronJob that made the controller; may be empty
  */
 public record UsageSource(
-        Type type, String namespace, String object, String uid, long created, String part, String owner, String workload) {
+        Type type,
+        String namespace,
+        String object,
+        String uid,
+        long created,
+        String part,
+        String owner,
+        String workload) {
     /** The order is part of the format of the files. */
     public enum Type {
         CONTAINER,
