@@ -31,6 +31,7 @@ class ResetTest {
         }
         write("database/data/PG_VERSION");
         write("pods/pods/uid/etc-hosts");
+        write("pods/usage/1796083200");
         Files.createDirectory(data().resolve("pods/volumes/pvc-image"));
     }
 
@@ -90,6 +91,7 @@ class ResetTest {
         assertThat(root.resolve("etc")).doesNotExist();
         assertThat(data().resolve("database")).doesNotExist();
         assertThat(data().resolve("pods/pods")).doesNotExist();
+        assertThat(data().resolve("pods/usage")).doesNotExist();
 
         Terminal.Outcome again = init();
         assertThat(again.exitCode()).isZero();

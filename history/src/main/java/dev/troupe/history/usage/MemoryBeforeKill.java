@@ -12,8 +12,8 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.pod.MirrorPods;
 import dev.troupe.protocol.usage.Measure;
-import dev.troupe.protocol.usage.Resolution;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.time.Duration;
@@ -79,17 +79,18 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
 
     /** Returns whether the node has answered. */
     private boolean addReadings(StoredObject pod, Kill kill, ObjectNode json) {
-        Resolution resolution =
-                Resolution.at(Duration.between(kill.at(), parts.clock().instant()));
+        UsageResolution resolution =
+                UsageResolution.at(Duration.between(kill.at(), parts.clock().instant()));
         // Single readings have their exact time, so none of the previous or the next run is among them.
-        long step = resolution == Resolution.FINE ? 1 : resolution.stepSeconds();
+        long step = resolution == UsageResolution.FINE ? 1 : resolution.stepSeconds();
         long to = kill.at().getEpochSecond();
         long from = Math.max(kill.started().getEpochSecond(), to - (long) STEPS * resolution.stepSeconds());
         String node = pod.header().nodeName();
         Set<String> subjects = Set.of("Pod/" + pod.key().name());
         PastUsages.Answers answers = nodes.ask(
                 List.of(node),
-                new UsageQuery(Resolution.floor(from, step), to, step, pod.key().namespace(), 0, subjects),
+                new UsageQuery(
+                        UsageResolution.floor(from, step), to, step, pod.key().namespace(), 0, subjects),
                 TIMEOUT);
         UsageTable table = answers.tables().get(node);
         if (table == null) {
@@ -114,9 +115,9 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
     }
 
     private static Optional<String> note(
-            Kill kill, NavigableMap<Long, Long> memory, Resolution resolution, long limit) {
+            Kill kill, NavigableMap<Long, Long> memory, UsageResolution resolution, long limit) {
         long ran = Duration.between(kill.started(), kill.at()).toSeconds();
-        int interval = Resolution.FINE.stepSeconds();
+        int interval = UsageResolution.FINE.stepSeconds();
         if (memory.isEmpty()) {
             return Optional.of(
                     ran <= 2L * interval
@@ -124,7 +125,7 @@ public record MemoryBeforeKill(HistoryParts parts, PastUsages nodes) {
                                     + interval + " s."
                             : "The node has no readings of that time.");
         }
-        if (resolution != Resolution.FINE) {
+        if (resolution != UsageResolution.FINE) {
             return Optional.of("Each value is the highest reading in " + resolution.stepSeconds() / 60
                     + " min, and may be of the run before or after.");
         }

@@ -14,9 +14,9 @@ import dev.troupe.protocol.metrics.ResourceUsage;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.MirrorPods;
 import dev.troupe.protocol.usage.Measure;
-import dev.troupe.protocol.usage.Resolution;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageResolution;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,8 +54,8 @@ public record PastMetrics(PastUsages nodes, Instant time, Instant now, Consumer<
                 objects.stream().allMatch(each -> each.key().namespace().equals(first.namespace()))
                         ? first.namespace()
                         : "";
-        long step = Resolution.at(Duration.between(time, now)).stepSeconds();
-        long from = Resolution.floor(time.getEpochSecond() - REACH_SECONDS, step);
+        long step = UsageResolution.at(Duration.between(time, now)).stepSeconds();
+        long from = UsageResolution.floor(time.getEpochSecond() - REACH_SECONDS, step);
         Set<String> subjects = Set.of(pods ? UsageQuery.ALL_CONTAINERS : UsageQuery.ALL_NODES);
         PastUsages.Answers answers =
                 nodes.ask(names, new UsageQuery(from, time.getEpochSecond() + 1, step, namespace, 0, subjects));

@@ -18,8 +18,8 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
-import dev.troupe.protocol.usage.Resolution;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.time.Duration;
@@ -87,9 +87,9 @@ public final class UsageRoute implements HistoryRoute {
         }
         long to = Math.min(until.getEpochSecond(), now.getEpochSecond()) + 1;
         long from = Math.max(
-                since.getEpochSecond(), now.minus(Resolution.COARSE.kept()).getEpochSecond());
+                since.getEpochSecond(), now.minus(UsageResolution.COARSE.kept()).getEpochSecond());
         long step = step(from, to, now);
-        long start = Math.max(Resolution.floor(from, step), visibleFrom);
+        long start = Math.max(UsageResolution.floor(from, step), visibleFrom);
         Set<String> subjects = new HashSet<>(Set.of(kind.kind() + '/' + key.name()));
         if (!OTHERS.contains(kind.resource())) {
             services(key)
@@ -145,8 +145,8 @@ public final class UsageRoute implements HistoryRoute {
 
     /** The shortest that the nodes have for the whole period, and that gives not too many points. */
     private static long step(long from, long to, Instant now) {
-        int finest =
-                Resolution.at(Duration.ofSeconds(now.getEpochSecond() - from)).stepSeconds();
+        int finest = UsageResolution.at(Duration.ofSeconds(now.getEpochSecond() - from))
+                .stepSeconds();
         return STEPS.stream()
                 .filter(step -> step % finest == 0 && (to - from) / step <= MAX_STEPS)
                 .findFirst()

@@ -14,8 +14,8 @@ import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.FrameWriter;
 import dev.troupe.protocol.usage.Measure;
-import dev.troupe.protocol.usage.Resolution;
 import dev.troupe.protocol.usage.UsagePoint;
+import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.io.ByteArrayOutputStream;
@@ -45,7 +45,7 @@ final class UsageTest {
     private final String namespace = "n" + NAMESPACES.incrementAndGet();
     private final FrameWriter writer = new FrameWriter(Integer.MAX_VALUE);
     private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
-    private final long base = Resolution.floor(Instant.now().getEpochSecond(), 600) - 1200;
+    private final long base = UsageResolution.floor(Instant.now().getEpochSecond(), 600) - 1200;
 
     @BeforeAll
     static void start() throws Exception {

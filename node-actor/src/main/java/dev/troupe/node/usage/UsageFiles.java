@@ -4,9 +4,9 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.usage.FrameReader;
 import dev.troupe.protocol.usage.FrameWriter;
-import dev.troupe.protocol.usage.Resolution;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.io.BufferedInputStream;
@@ -59,7 +59,7 @@ final class UsageFiles {
 
     /** Records a reading. A failure costs only this reading, and is logged. */
     void append(Instant at, Map<UsageSource, UsagePoint> points) {
-        long start = Resolution.floor(at.getEpochSecond(), HOUR);
+        long start = UsageResolution.floor(at.getEpochSecond(), HOUR);
         if (start != hour) {
             hour = start;
             writer = null;
@@ -84,7 +84,7 @@ final class UsageFiles {
                 channel.truncate(length);
                 writer = new FrameWriter(MAX_SOURCES_AN_HOUR);
             }
-            ByteBuffer frame = ByteBuffer.wrap(writer.frame(time, Resolution.FINE.stepSeconds(), points));
+            ByteBuffer frame = ByteBuffer.wrap(writer.frame(time, UsageResolution.FINE.stepSeconds(), points));
             if (length + frame.remaining() > maxBytes / HOUR_SHARE) {
                 throw new IOException(
                         "the file of this hour has reached its limit of " + maxBytes / HOUR_SHARE + " bytes");
@@ -126,9 +126,9 @@ final class UsageFiles {
                     continue;
                 }
                 Duration age = Duration.ofHours(start < hour ? ++between : 0);
-                boolean expired = age.compareTo(Resolution.COARSE.kept()) > 0;
-                if (!expired && Resolution.at(age) != Resolution.FINE) {
-                    coarsen(start, Resolution.at(age).stepSeconds());
+                boolean expired = age.compareTo(UsageResolution.COARSE.kept()) > 0;
+                if (!expired && UsageResolution.at(age) != UsageResolution.FINE) {
+                    coarsen(start, UsageResolution.at(age).stepSeconds());
                 }
                 bytes += Files.size(file(start));
                 if (expired || bytes > maxBytes) {
@@ -156,13 +156,13 @@ final class UsageFiles {
     private static void combine(FrameReader reader, int step, OutputStream out) throws IOException {
         FrameWriter coarse = new FrameWriter(Integer.MAX_VALUE);
         for (boolean more = true; more; ) {
-            long time = Resolution.floor(reader.time(), step);
+            long time = UsageResolution.floor(reader.time(), step);
             Map<UsageSource, UsagePoint> points = new LinkedHashMap<>();
             do {
                 reader.points((source, point) ->
                         points.computeIfAbsent(source, _ -> new UsagePoint()).add(point));
                 more = reader.next();
-            } while (more && Resolution.floor(reader.time(), step) == time);
+            } while (more && UsageResolution.floor(reader.time(), step) == time);
             out.write(coarse.frame(time, step, points));
         }
     }

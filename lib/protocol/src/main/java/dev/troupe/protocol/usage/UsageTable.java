@@ -50,7 +50,7 @@ public final class UsageTable {
         FrameReader reader = new FrameReader(frames, query::selects);
         while (reader.next()) {
             if (reader.time() >= query.from() && reader.time() < query.to()) {
-                long time = Resolution.floor(reader.time(), query.step());
+                long time = UsageResolution.floor(reader.time(), query.step());
                 reader.points((source, point) -> add(source, time, point));
             }
         }

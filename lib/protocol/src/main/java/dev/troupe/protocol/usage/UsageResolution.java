@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /** How fine the past of usage is at each age. */
-public enum Resolution {
+public enum UsageResolution {
     FINE(10, 3),
     MEDIUM(60, 24),
     COARSE(600, 168);
@@ -12,7 +12,7 @@ public enum Resolution {
     private final int stepSeconds;
     private final int hours;
 
-    Resolution(int stepSeconds, int hours) {
+    UsageResolution(int stepSeconds, int hours) {
         this.stepSeconds = stepSeconds;
         this.hours = hours;
     }
@@ -27,7 +27,7 @@ public enum Resolution {
     }
 
     /** The finest that nodes are sure to have. */
-    public static Resolution at(Duration age) {
+    public static UsageResolution at(Duration age) {
         return Stream.of(FINE, MEDIUM)
                 .filter(each -> age.compareTo(each.kept()) <= 0)
                 .findFirst()
