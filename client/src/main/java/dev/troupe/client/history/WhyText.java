@@ -38,6 +38,11 @@ public final class WhyText {
                     + text.time(predecessor) + "; --at "
                     + predecessor.path("revision").asLong() + " explains that one.");
         }
+        for (JsonNode memory : response.path("memory")) {
+            List<String> chart = MemoryChart.lines(memory, text::time);
+            text.paragraph(chart.getFirst());
+            chart.stream().skip(1).forEach(text::add);
+        }
         for (JsonNode tail : response.path("logs")) {
             text.paragraph("The last lines of container " + Json.text(tail, "container") + ':');
             tail.path("lines").forEach(line -> text.add("  | " + line.asText()));
@@ -71,7 +76,7 @@ public final class WhyText {
     /** The column before a sentence; empty if that has no time. */
     private String timeBefore(JsonNode sentence) {
         String time = Json.text(sentence, "time");
-        return time.isEmpty() ? "" : time(time) + "  ";
+        return time.isEmpty() ? "" : time(Instant.parse(time)) + "  ";
     }
 
     private void answer(JsonNode answer) {
@@ -88,11 +93,11 @@ public final class WhyText {
     }
 
     private String time(JsonNode row) {
-        return time(Json.text(row, "at"));
+        return time(Instant.parse(Json.text(row, "at")));
     }
 
-    private String time(String timestamp) {
-        ZonedDateTime at = Instant.parse(timestamp).atZone(now.getZone());
+    private String time(Instant time) {
+        ZonedDateTime at = time.atZone(now.getZone());
         return (at.toLocalDate().equals(now.toLocalDate()) ? TIME : DAY_AND_TIME).format(at);
     }
 

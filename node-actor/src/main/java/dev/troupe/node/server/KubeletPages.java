@@ -9,11 +9,13 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.UsageSummary;
+import dev.troupe.kubeletapi.UsageUris;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.metrics.RecentRequests;
 import dev.troupe.protocol.node.NodeAccess;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,10 @@ final class KubeletPages {
                         OK,
                         Json.toTree(
                                 RecentRequests.OF_NODE.of(requestContext.query().text("namespace")))));
+            case UsageUris.PATH ->
+                local.pastUsage(UsageUris.read(requestContext.query()))
+                        .thenApply(table ->
+                                new Answer(OK, "application/octet-stream", table.encode(), List.of(), Map.of()));
             case "stats/summary" -> summary(!requestContext.query().flag(UsageSummary.BRIEF));
             case "metrics" ->
                 CompletableFuture.supplyAsync(() -> MetricsAnswer.ofAgent(
