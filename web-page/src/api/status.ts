@@ -36,7 +36,7 @@ function ofPod(pod: KubeObject): Status {
 
 const ALARM = /Pressure|Unavailable|Fail|Degraded|Stalled|DisruptionTarget|Error|Denied|Limited|Terminating|Lost|NotReady/;
 const WANTED =
-  /Ready|Available|Initialized|Scheduled|Progressing|Complete|Succe|Established|Accepted|Approved|Healthy|AbleToScale|ScalingActive|DisruptionAllowed/;
+  /Ready|Available|Initialized|Scheduled|Progressing|Complete|Succe|Established|Accepted|Approved|Healthy|AbleToScale|ScalingActive|DisruptionAllowed|Guarded/;
 
 /** Whether a condition is good news. For some types, such as `MemoryPressure`, that is the status `False`. Others are not known. */
 export function conditionTone({ type, status, reason }: Condition): Tone {

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Card } from "../ui";
 import type { Bounds } from "./bounds";
-import type { Plot, Scale } from "./plot";
+import type { Drawing, Plot, Scale } from "./plot";
 import { type Sample, series } from "./samples";
 import type { Usage } from "./usage";
 
@@ -15,8 +15,8 @@ interface Props extends Bounds {
   limitName: string;
 }
 
-/** The use of one resource over time. The figures below it say the same in words. */
-export function Chart({ title, samples, isCurrent, field, scale, request, limit, limitName }: Props) {
+/** Draws into `place` when one of the inputs changes. `pointed` tells the value under the pointer. */
+export function usePlot(scale: Scale, drawing: Drawing, inputs: unknown[]) {
   const place = useRef<HTMLDivElement>(null);
   const [plot, setPlot] = useState<Plot | null>(null);
   const [pointed, setPointed] = useState("");
@@ -36,7 +36,19 @@ export function Chart({ title, samples, isCurrent, field, scale, request, limit,
       opened?.close();
     };
   }, [scale]);
-  useEffect(() => plot?.show(...series(samples, field), request, limit), [plot, samples, field, request, limit]);
+  useEffect(() => plot?.show(drawing), [plot, ...inputs]);
+  return { place, pointed };
+}
+
+/** The use of one resource over time. The figures below it say the same in words. */
+export function Chart({ title, samples, isCurrent, field, scale, request, limit, limitName }: Props) {
+  const [times, line] = series(samples, field);
+  const { place, pointed } = usePlot(scale, { times, lines: [{ values: line }], request, limit }, [
+    samples,
+    field,
+    request,
+    limit,
+  ]);
   const values = samples.map((sample) => sample[field]);
   const figures: [string, number | null | undefined, string][] = [
     [isCurrent ? "Now" : "Last", values.at(-1), "chart-used"],

@@ -1,8 +1,23 @@
 import uPlot from "uplot";
+import { type Period, tickText, timeText } from "../time/scale";
+
+export interface Drawing {
+  /** in seconds */
+  times: number[];
+  /** One without a colour is the only one, and is filled. */
+  lines: { values: (number | null)[]; name?: string; colour?: string }[];
+  request: number | null;
+  limit: number | null;
+  /** without one, that of the times */
+  period?: Period;
+  /** the times of changes, in milliseconds */
+  marks?: number[];
+  moment?: number | undefined;
+}
 
 /** A chart on the page. The page loads this file only when it shows one. */
 export interface Plot {
-  show(times: number[], values: (number | null)[], request: number | null, limit: number | null): void;
+  show(drawing: Drawing): void;
   close(): void;
 }
 
@@ -14,7 +29,6 @@ export interface Scale {
 
 const HEIGHT = 220;
 const SHORTEST_SECONDS = 120;
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "medium", hourCycle: "h23" });
 
 export const openPlot = (place: HTMLElement, { format, steps }: Scale, pointed: (text: string) => void): Plot => {
   const token = (name: string) => () => getComputedStyle(place).getPropertyValue(name);
@@ -24,25 +38,40 @@ export const openPlot = (place: HTMLElement, { format, steps }: Scale, pointed: 
     grid: { stroke: token("--border"), width: 1 },
     ticks: { show: false },
   };
-  let bounds: { value: number | null; colour: string; dash: number[] }[] = [];
-  const drawBounds = ({ ctx, bbox }: uPlot) => {
-    for (const { value, colour, dash } of bounds) {
-      if (value === null) continue;
-      const y = plot.valToPos(value, "y", true);
+  let shown: Drawing = { times: [], lines: [], request: null, limit: null };
+  const drawRules = ({ ctx, bbox: { left, top, width, height } }: uPlot) => {
+    const rule = (colour: string, dash: number[], from: [number, number], to: [number, number]) => {
       ctx.save();
       ctx.strokeStyle = token(colour)();
       ctx.lineWidth = 1.5 * devicePixelRatio;
       ctx.setLineDash(dash.map((length) => length * devicePixelRatio));
       ctx.beginPath();
-      ctx.moveTo(bbox.left, y);
-      ctx.lineTo(bbox.left + bbox.width, y);
+      ctx.moveTo(...from);
+      ctx.lineTo(...to);
       ctx.stroke();
       ctx.restore();
-    }
+    };
+    const level = (value: number, colour: string, dash: number[]) => {
+      const y = plot.valToPos(value, "y", true);
+      rule(colour, dash, [left, y], [left + width, y]);
+    };
+    const upright = (millis: number, colour: string, dash: number[]) => {
+      const x = Math.min(left + width, plot.valToPos(millis / 1000, "x", true));
+      rule(colour, dash, [x, 0], [x, top + height]);
+    };
+    if (shown.request !== null) level(shown.request, "--busy", [6, 4]);
+    if (shown.limit !== null) level(shown.limit, "--bad", [2, 3]);
+    for (const mark of shown.marks ?? []) upright(mark, "--past", [3, 3]);
+    if (shown.moment !== undefined) upright(shown.moment, "--text", []);
   };
-  const point = ({ cursor: { idx }, data: [times, values] }: uPlot) => {
-    const [time, value] = [times[idx ?? -1], values?.[idx ?? -1]];
-    pointed(time === undefined || typeof value !== "number" ? "" : `${format(value)} at ${CLOCK.format(time * 1000)}`);
+  /** Tells the value of the line that is nearest to the pointer. */
+  const point = ({ cursor: { idx, top = 0 } }: uPlot) => {
+    const [index, level] = [idx ?? -1, plot.posToVal(top, "y")];
+    const [nearest] = shown.lines
+      .flatMap(({ name, values }) => (typeof values[index] === "number" ? [{ name, value: values[index] }] : []))
+      .sort((a, b) => Math.abs(a.value - level) - Math.abs(b.value - level));
+    const time = timeText((shown.times[index] ?? 0) * 1000);
+    pointed(nearest ? `${nearest.name ? `${nearest.name}: ` : ""}${format(nearest.value)} at ${time}` : "");
   };
   const plot: uPlot = new uPlot(
     {
@@ -52,30 +81,37 @@ export const openPlot = (place: HTMLElement, { format, steps }: Scale, pointed: 
       legend: { show: false },
       cursor: { y: false, drag: { x: false, y: false } },
       scales: {
-        x: { range: ({ data: [times] }) => range(times[0] ?? 0, times[times.length - 1] ?? 0) },
+        x: { range: () => range(shown) },
         y: {
-          range: (_plot, _least, most) => [0, 1.1 * Math.max(most ?? 0, steps[1] ?? 1, ...bounds.map(({ value }) => value ?? 0))],
+          range: (_plot, _least, most) => [0, 1.1 * Math.max(most ?? 0, steps[1] ?? 1, shown.request ?? 0, shown.limit ?? 0)],
         },
       },
       axes: [
-        { ...axis, space: 80, size: 30, values: (_plot, times) => times.map((time) => CLOCK.format(time * 1000)) },
+        { ...axis, space: 80, size: 30, values: (_plot, times) => times.map((time) => tickText(time * 1000)) },
         { ...axis, size: 66, incrs: steps, values: (_plot, values) => values.map(format) },
       ],
-      series: [{}, { stroke: token("--accent"), fill: token("--accent-soft"), width: 2, points: { size: 5 } }],
-      hooks: { draw: [drawBounds], setCursor: [point] },
+      series: [{}],
+      hooks: { draw: [drawRules], setCursor: [point] },
     },
-    [[], []],
+    [[]],
     place,
   );
   const observer = new ResizeObserver(() => plot.setSize({ width: place.clientWidth, height: HEIGHT }));
   observer.observe(place);
   return {
-    show(times, values, request, limit) {
-      bounds = [
-        { value: request, colour: "--busy", dash: [6, 4] },
-        { value: limit, colour: "--bad", dash: [2, 3] },
-      ];
-      plot.setData([times, values]);
+    show(drawing) {
+      const colours = ({ lines }: Drawing) => lines.map(({ colour }) => colour ?? "only").join();
+      const isSame = colours(shown) === colours(drawing);
+      shown = drawing;
+      while (!isSame && plot.series.length > 1) plot.delSeries(1);
+      for (const { colour } of isSame ? [] : drawing.lines) {
+        // A pod that ran for one step has a point, but no line.
+        const look = colour
+          ? { stroke: colour, points: { show: true, size: 4, fill: colour } }
+          : { stroke: token("--accent"), fill: token("--accent-soft"), points: { size: 5 } };
+        plot.addSeries({ ...look, width: 2 });
+      }
+      plot.setData([drawing.times, ...drawing.lines.map(({ values }) => values)]);
     },
     close() {
       observer.disconnect();
@@ -84,4 +120,7 @@ export const openPlot = (place: HTMLElement, { format, steps }: Scale, pointed: 
   };
 };
 
-const range = (first: number, last: number): [number, number] => [first, Math.max(last, first + SHORTEST_SECONDS)];
+function range({ period, times }: Drawing): [number, number] {
+  const [first = 0] = times;
+  return period ? [period.from / 1000, period.to / 1000] : [first, Math.max(times.at(-1) ?? 0, first + SHORTEST_SECONDS)];
+}

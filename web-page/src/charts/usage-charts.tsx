@@ -2,25 +2,44 @@ import { kindByKey, kindKey, pathOf } from "../api/discovery";
 import { type ObjectProps, selectorText } from "../api/objects";
 import { usePodsOf } from "../logs/pods-of";
 import { useCluster } from "../shell/context";
+import { useRoute } from "../shell/route";
+import { isMostlyPast, LIVE, PeriodChooser, spanOf } from "../time/period";
+import { DAY, HOUR } from "../time/scale";
 import { Empty, Problem } from "../ui";
-import { boundsOf, cpu, type Resource } from "./bounds";
+import { boundsOf, type Resource } from "./bounds";
 import { Chart } from "./chart";
-import type { Scale } from "./plot";
+import { KeptCharts } from "./kept-charts";
 import { SAMPLE_SECONDS, useSamples } from "./samples";
-import { memory, quantity } from "./usage";
+import { CPU, MEMORY } from "./scales";
+import { quantity } from "./usage";
 import "./charts.css";
 
-const CPU: Scale = { format: cpu, steps: [-4, -3, -2, -1, 0, 1, 2, 3].flatMap((power) => [1, 2, 5].map((n) => n * 10 ** power)) };
-const MEMORY: Scale = { format: memory, steps: Array.from({ length: 40 }, (_, power) => 1024 * 2 ** power) };
+const WITHOUT_PODS = ["PersistentVolumeClaim", "Service", "Ingress", "HTTPRoute"];
 
-/** The CPU and memory that a node, a pod or the pods of a workload use. */
+/** The usage of an object in a period around the chosen moment, or up to now. */
 export default function UsageCharts({ kind, object }: ObjectProps) {
-  const { kinds, moment, can } = useCluster();
+  const { moment, canRead } = useCluster();
+  const linked = useRoute().query.span ?? (canRead("/troupe/usage") ? undefined : LIVE);
+  const runs = !isMostlyPast({ kind, object });
+  const live = moment === null && runs && !WITHOUT_PODS.includes(kind.kind) && <LiveCharts kind={kind} object={object} />;
+  const span = live && linked === LIVE ? undefined : (spanOf(linked) ?? (runs ? HOUR : DAY));
+  return (
+    <div class="usage">
+      <div class="toolbar">
+        <PeriodChooser span={span} live={live ? `Every ${SAMPLE_SECONDS} seconds from now on` : ""} />
+      </div>
+      {span === undefined ? live : <KeptCharts kind={kind} object={object} span={span} instead={live} />}
+    </div>
+  );
+}
+
+/** The CPU and memory that a node, a pod or the pods of a workload use now. */
+function LiveCharts({ kind, object }: ObjectProps) {
+  const { kinds, can } = useCluster();
   const { namespace, name } = object.metadata;
   const isOne = ["nodes", "pods"].includes(kindKey(kind));
   const metrics = kindByKey(kinds, `${kindKey(kind) === "nodes" ? "nodes" : "pods"}.metrics.k8s.io`);
   const labelSelector = selectorText(object);
-  if (moment !== null) return <Empty>The history has no use of CPU and memory. It is measured only in the present.</Empty>;
   if (!metrics) return <Empty>This cluster does not measure CPU and memory.</Empty>;
   if (!can(isOne ? "get" : "list", metrics, namespace)) return <Empty>You may not read the use of CPU and memory.</Empty>;
   if (!isOne && labelSelector === "") return <Empty>It selects no pods.</Empty>;
@@ -50,9 +69,8 @@ function Charts({ kind, object, path }: ObjectProps & { path: string }) {
           <Chart title="Memory" field="bytes" scale={MEMORY} {...{ samples, isCurrent }} {...lines("memory")} />
           <p class="muted">
             {!isNode && kindKey(kind) !== "pods" && "The sum of its pods. "}
-            1000m is one core. The cluster keeps no history of these figures. This page has read them every {SAMPLE_SECONDS}{" "}
-            seconds since {new Date(first.time * 1000).toLocaleTimeString(undefined, { hourCycle: "h23" })}, and keeps an hour
-            while it is open.
+            1000m is one core. This page has read these figures every {SAMPLE_SECONDS} seconds since{" "}
+            {new Date(first.time * 1000).toLocaleTimeString(undefined, { hourCycle: "h23" })}, and keeps an hour while it is open.
           </p>
         </>
       ) : (

@@ -1,5 +1,7 @@
 import { order } from "../api/objects";
+import type { Change } from "../time/journal";
 import type { Span } from "./ansi";
+import { sortable } from "./log";
 import type { Source } from "./sources";
 
 export interface Line {
@@ -24,6 +26,36 @@ export const clipped = (text: string) =>
   text.length <= LONGEST_LINE
     ? text
     : `${[...text.slice(0, LONGEST_LINE)].join("")}… (${text.length - LONGEST_LINE} more characters)`;
+
+const FIRST_HUE = 260;
+/** Keeps any number of hues far apart. */
+const GOLDEN_ANGLE = 137.5;
+
+export const hueOf = (index: number) => (FIRST_HUE + GOLDEN_ANGLE * index) % 360;
+
+export function lineOf(
+  origin: Pick<Line, "id" | "source" | "hue" | "time">,
+  raw: string,
+  spansOf: (text: string) => Span[],
+): Line {
+  const spans = spansOf(clipped(raw));
+  return { ...origin, rank: sortable(origin.time), text: spans.map((span) => span.text).join(""), spans };
+}
+
+/** A line of a log, or a change between two of them. */
+export type Row = Line | Change;
+
+/** Puts changes among lines by their times. Both have the oldest first. */
+export function marksAmong(lines: Line[], changes: Change[]): Row[] {
+  const ranks = changes.map(({ at }) => sortable(at));
+  let passed = 0;
+  const rows = lines.flatMap((line) => {
+    const first = passed;
+    while (passed < ranks.length && (ranks[passed] ?? "") <= line.rank) passed++;
+    return [...changes.slice(first, passed), line];
+  });
+  return rows.concat(changes.slice(passed));
+}
 
 /** The lines of both in the order of their times, without the oldest if they are too many. */
 export function merged(known: Line[], fresh: Line[]): Line[] {

@@ -1,6 +1,9 @@
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { type Line, marked } from "./lines";
+import type { Change } from "../time/journal";
+import { changeHref, changeText } from "../time/related-changes";
+import { timeText } from "../time/scale";
+import { type Line, marked, type Row } from "./lines";
 import type { Source } from "./sources";
 
 /** So many lines are drawn while the log is followed. Few, since a busy log replaces all of them each time. */
@@ -15,13 +18,19 @@ interface Look {
   nameOf: (source: Source) => string;
 }
 
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "medium", hourCycle: "h23" });
+const isLine = (row: Row) => "spans" in row;
+
+const drawChange = (change: Change) => (
+  <div key={`change ${change.revision}`} class="log-change">
+    <a href={changeHref(change)}>{`${timeText(change.at)} ${changeText(change)}`}</a>
+  </div>
+);
 
 function draw(line: Line, { find, showsTimes, nameOf }: Look): VNode {
   const name = nameOf(line.source);
   return (
     <div key={line.id}>
-      {showsTimes && <span class="muted" title={line.time}>{`${CLOCK.format(Date.parse(line.time) || 0)} `}</span>}
+      {showsTimes && <span class="muted" title={line.time}>{`${timeText(Date.parse(line.time) || 0)} `}</span>}
       {name !== "" && (
         <span class="ansi-colour" title={line.source.pod} style={{ "--colour": `oklch(0.6 0.12 ${line.hue})` }}>
           {`${name} `}
@@ -44,15 +53,15 @@ function draw(line: Line, { find, showsTimes, nameOf }: Look): VNode {
 
 interface Props extends Look {
   label: string;
-  lines: Line[];
+  rows: Row[];
   wraps: boolean;
   /** shown while there are no lines */
   note: string;
 }
 
 /** The newest lines of a log. They stand still while the user has scrolled away from the end. */
-export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }: Props) {
-  const [held, setHeld] = useState<Line[] | null>(null);
+export function LogText({ label, rows, wraps, note, find, showsTimes, nameOf }: Props) {
+  const [held, setHeld] = useState<Row[] | null>(null);
   const [amount, setAmount] = useState(NEWEST);
   const box = useRef<HTMLDivElement>(null);
   /** the distance from the end that is to stay when earlier lines appear */
@@ -61,13 +70,14 @@ export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }:
   // Preact skips a node that it has seen before.
   const drawn = useMemo(() => {
     const known = new WeakMap<Line, VNode>();
-    return (line: Line) => {
+    return (line: Row) => {
+      if (!isLine(line)) return drawChange(line);
       const node = known.get(line) ?? draw(line, { find, showsTimes, nameOf });
       known.set(line, node);
       return node;
     };
   }, [find, showsTimes, nameOf]);
-  const all = held ?? lines;
+  const all = held ?? rows;
   useLayoutEffect(() => {
     if (box.current === null || (held !== null && anchor.current === null)) return;
     box.current.scrollTop = box.current.scrollHeight - (anchor.current ?? 0);
@@ -93,12 +103,13 @@ export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }:
     <div class="log-frame">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it */}
       <div class={wraps ? "log-text wraps" : "log-text"} role="log" aria-label={label} tabIndex={0} ref={box} onScroll={scrolled}>
+        <div class="log-lines">{all.slice(0, -amount).flatMap((row) => (isLine(row) ? [] : [drawChange(row)]))}</div>
         {all.length > amount && (
           <button type="button" onClick={showEarlier}>
             Show earlier lines ({all.length - amount} more)
           </button>
         )}
-        {all.length === 0 && <span class="muted">{note}</span>}
+        {!all.some(isLine) && <span class="muted">{note}</span>}
         <div class="log-lines">{all.slice(-amount).map(drawn)}</div>
       </div>
       {held !== null && (
@@ -110,7 +121,7 @@ export function LogText({ label, lines, wraps, note, find, showsTimes, nameOf }:
             box.current?.focus();
           }}
         >
-          {held.at(-1) === lines.at(-1) ? "Go to the end" : "Show new lines"}
+          {held.at(-1) === rows.at(-1) ? "Go to the end" : "Show new lines"}
         </button>
       )}
     </div>

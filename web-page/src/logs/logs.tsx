@@ -1,32 +1,35 @@
-import { useCallback, useMemo, useState } from "preact/hooks";
+import { useMemo, useState } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
 import { containers, type ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
-import { Action, Empty, Problem } from "../ui";
+import { isMostlyPast, Notes, PeriodChooser, spanOf } from "../time/period";
+import { useRelatedChanges } from "../time/related-changes";
+import { DAY, HOUR } from "../time/scale";
+import { Empty, Problem } from "../ui";
 import { LateInput } from "../ui/late-input";
-import { finder } from "./lines";
+import { KeptLogs } from "./kept-logs";
+import { finder, marksAmong } from "./lines";
 import { LogText } from "./log-text";
 import { usePodsOf } from "./pods-of";
-import { MOST_SOURCES, type Source, sourcesOf } from "./sources";
+import { MOST_SOURCES, sourcesOf } from "./sources";
+import { ALL, Switch, useLogTools } from "./tools";
 import { useLines } from "./use-lines";
 import "./logs.css";
-
-const AMOUNTS = [100, 1000, 10_000];
-/** All containers, in a link. */
-const ALL = "*";
 
 /** The log of a pod, or those of all pods of a workload in the order of their times. */
 export default function Logs({ kind, object }: ObjectProps) {
   const { kinds, moment, can } = useCluster();
   const pods = kindByKey(kinds, "pods");
-  if (moment !== null) return <Empty>The history has no logs. They exist only in the present.</Empty>;
+  const span = spanOf(useRoute().query.span) ?? (isMostlyPast({ kind, object }) ? DAY : moment ? HOUR : undefined);
   if (!pods || !can("get", pods, object.metadata.namespace, "log")) return <Empty>You may not read these logs.</Empty>;
+  if (span !== undefined) return <KeptLogs kind={kind} object={object} span={span} />;
   return <Reader key={object.metadata.uid} kind={kind} object={object} />;
 }
 
+/** Follows the containers that run now. */
 function Reader({ kind, object }: ObjectProps) {
-  const { now } = useCluster();
+  const { now, canRead } = useCluster();
   const { name } = object.metadata;
   const isPod = kind.kind === "Pod";
   const pods = usePodsOf({ kind, object });
@@ -34,7 +37,7 @@ function Reader({ kind, object }: ObjectProps) {
   const { container: linked = isPod ? (names[0] ?? "") : ALL, previous, q: search = "" } = useRoute().query;
   const container = linked === ALL ? "" : linked;
   const [follows, setFollows] = useState(true);
-  const [amount, setAmount] = useState(1000);
+  const { amount, ...tools } = useLogTools(name, isPod, container === "" && names.length > 1, false);
   const choice = useMemo(
     () => ({ previous: !!previous, follow: follows && !previous, lines: amount }),
     [previous, follows, amount],
@@ -43,27 +46,13 @@ function Reader({ kind, object }: ObjectProps) {
     setFollows(follow);
     go({ previous: isPrevious ? "1" : null }, true);
   };
-  const [showsTimes, setShowsTimes] = useState(false);
-  const [wraps, setWraps] = useState(true);
   const all = useMemo(() => sourcesOf(pods.objects, container, choice.previous), [pods.objects, container, choice.previous]);
   const sources = useMemo(() => all.slice(0, MOST_SOURCES), [all]);
   const { lines, problem, isLoading } = useLines(now, sources, choice, container);
   const find = useMemo(() => finder(search), [search]);
   const found = useMemo(() => (find ? lines.filter(({ text }) => text.search(find) >= 0) : lines), [lines, find]);
-  const namesContainers = container === "" && names.length > 1;
-  const nameOf = useCallback(
-    (source: Source) => {
-      const pod = source.pod.startsWith(`${name}-`) ? source.pod.slice(name.length + 1) : source.pod;
-      return [...(isPod ? [] : [pod]), ...(namesContainers ? [source.container] : [])].join("/");
-    },
-    [name, isPod, namesContainers],
-  );
-  const download = () => {
-    const texts = found.map(({ time, source, text }) => `${time} ${source.pod}/${source.container} ${text}\n`);
-    const href = URL.createObjectURL(new Blob(texts, { type: "text/plain" }));
-    Object.assign(document.createElement("a"), { href, download: `${name}.log` }).click();
-    URL.revokeObjectURL(href);
-  };
+  const related = useRelatedChanges({ kind, object }, HOUR, null);
+  const rows = useMemo(() => marksAmong(found, related.changes ?? []), [found, related.changes]);
   const note = () => {
     if (pods.forbidden) return "You may not list the pods.";
     if (!pods.loaded || isLoading) return "Loading…";
@@ -76,40 +65,20 @@ function Reader({ kind, object }: ObjectProps) {
     <div class="logs">
       <div class="toolbar">
         <LateInput label="Search the log" placeholder="Search the log" value={search} eager commit={(q) => go({ q }, true)} />
-        <select
-          aria-label="Container"
-          value={container}
-          onChange={(event) => go({ container: event.currentTarget.value || ALL }, true)}
-        >
-          {(!isPod || names.length > 1) && <option value="">All containers</option>}
-          {names.map((one) => (
-            <option key={one}>{one}</option>
-          ))}
-        </select>
-        <select
-          aria-label="Lines to begin with"
-          value={choice.lines}
-          onChange={(event) => setAmount(Number(event.currentTarget.value))}
-        >
-          {AMOUNTS.map((amount) => (
-            <option key={amount} value={amount}>{`Last ${amount} lines`}</option>
-          ))}
-        </select>
+        <PeriodChooser span={undefined} live="Running containers" />
+        {tools.containerChooser(container, names, !isPod || names.length > 1)}
+        {tools.amountChooser}
         <Switch name="Follow" isOn={choice.follow} set={(follow) => choose(follow, false)} />
         <Switch name="Previous run" isOn={choice.previous} set={(isOn) => choose(true, isOn)} />
-        <Switch name="Times" isOn={showsTimes} set={setShowsTimes} />
-        <Switch name="Wrap" isOn={wraps} set={setWraps} />
-        <Action act={download} can={found.length > 0}>
-          Download
-        </Action>
+        {tools.looks(found)}
       </div>
       <Problem text={problem || pods.problem} />
+      {canRead("/troupe/events") && <Notes notes={related.notes} />}
       <LogText
         key={JSON.stringify([container, choice, search])}
         label={`Log of ${container || name}`}
         note={note()}
-        lines={found}
-        {...{ find, showsTimes, nameOf, wraps }}
+        {...{ rows, find, ...tools.look }}
       />
       <p class="muted">
         {find && `${found.length} of `}
@@ -118,13 +87,5 @@ function Reader({ kind, object }: ObjectProps) {
         {all.length > sources.length && `, the newest of ${all.length}`}
       </p>
     </div>
-  );
-}
-
-function Switch({ name, isOn, set }: { name: string; isOn: boolean; set: (isOn: boolean) => void }) {
-  return (
-    <label>
-      <input type="checkbox" checked={isOn} onChange={(event) => set(event.currentTarget.checked)} /> {name}
-    </label>
   );
 }

@@ -1,17 +1,14 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Api } from "../api/api";
 import { ansiReader } from "./ansi";
-import { clipped, type Line, MOST_CHARACTERS, MOST_LINES, merged } from "./lines";
-import { type LogChoice, readLog, sortable } from "./log";
+import { hueOf, type Line, lineOf, MOST_CHARACTERS, MOST_LINES, merged } from "./lines";
+import { type LogChoice, readLog } from "./log";
 import type { Source } from "./sources";
 
 /** Lines are shown together this often. */
 const REDRAW_MILLIS = 250;
 /** Over HTTP/1.1, as behind `troupe ui`, a browser has six connections for all its tabs. Logs must not hold them. */
 const POLL_MILLIS = 1000;
-const FIRST_HUE = 260;
-/** Keeps any number of hues far apart. */
-const GOLDEN_ANGLE = 137.5;
 
 type Choice = Pick<LogChoice, "previous" | "follow" | "lines">;
 
@@ -66,13 +63,12 @@ class Collector {
     if (this.left.delete(key)) this.lines = this.lines.filter((line) => line.source.key !== key);
     const reader = new AbortController();
     this.readers.set(key, reader);
-    const hue = (FIRST_HUE + GOLDEN_ANGLE * this.started++) % 360;
+    const hue = hueOf(this.started++);
     const spansOf = ansiReader();
     const add = (raw: string, time: string) => {
-      const spans = spansOf(clipped(raw));
-      const text = spans.map((span) => span.text).join("");
-      this.fresh.push({ id: this.count++, source, hue, time, rank: sortable(time), text, spans });
-      this.freshCharacters += text.length;
+      const line = lineOf({ id: this.count++, source, hue, time }, raw, spansOf);
+      this.fresh.push(line);
+      this.freshCharacters += line.text.length;
       // Timers of a hidden tab run seldom.
       if (this.fresh.length > MOST_LINES || this.freshCharacters > MOST_CHARACTERS) this.merge();
     };

@@ -7,6 +7,7 @@ import { useCluster } from "../shell/context";
 import { plural } from "../shell/groups";
 import { href, listPath, objectHref } from "../shell/route";
 import { View } from "../shell/view";
+import { failedGuard, GuardLinks, verdictText, verdictTone } from "../time/guard";
 import { Badge, Empty, Problem } from "../ui";
 import { Boundary } from "../ui/lazy";
 import { tabsOf } from "./tabs";
@@ -27,6 +28,7 @@ export function ObjectPage({ kind, namespace, name, tab }: Props) {
   const tabs = tabsOf(cluster, kind, namespace, !isGone, cluster.moment === null && hasDraft(pathOf(kind, namespace, name)));
   const shown = tabs.find(({ id }) => id === tab) ?? tabs[0];
   const status = object && statusOf(object);
+  const guard = object && failedGuard(object);
   const linkTo = (id: string) => objectHref(kind, namespace, name, id);
   const has = (id: string) => tabs.some((one) => one.id === id);
   const trail = (
@@ -90,6 +92,11 @@ export function ObjectPage({ kind, namespace, name, tab }: Props) {
               Why?
             </a>
           )}
+        </p>
+      )}
+      {guard && shown?.id === "" && (
+        <p class={`cause ${verdictTone(guard.reason)}`}>
+          {verdictText(guard.reason)}: {guard.message} <GuardLinks object={object} guard={guard} withChange={has("why")} />
         </p>
       )}
       <Boundary key={shown?.id}>{content()}</Boundary>

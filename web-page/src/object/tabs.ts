@@ -27,9 +27,11 @@ const HISTORY = tab("history", "History", () => import("../time/history"));
 const BLAME = tab("blame", "Blame", () => import("../time/blame"));
 const WHY = tab("why", "Why", () => import("../time/why"));
 
-const WITH_PODS = /^(pods|replicationcontrollers|jobs\.batch|(deployments|statefulsets|daemonsets|replicasets)\.apps)$/;
+const WITH_PODS = /^(pods|replicationcontrollers|(cron)?jobs\.batch|(deployments|statefulsets|daemonsets|replicasets)\.apps)$/;
+const WITH_USAGE =
+  /^(nodes|persistentvolumeclaims|services|ingresses\.networking\.k8s\.io|httproutes\.gateway\.networking\.k8s\.io)$/;
 
-/** The tabs that an object has for this user. One that does not exist has only its history, and a draft of its YAML. */
+/** The tabs that an object has for this user. One that does not exist has only its past, and a draft of its YAML. */
 export function tabsOf(
   { kinds, can, canRead }: Cluster,
   kind: Kind,
@@ -39,12 +41,12 @@ export function tabsOf(
 ): Tab[] {
   const key = kindKey(kind);
   const pods = kindByKey(kinds, "pods");
-  const hasPods = exists && pods !== undefined && WITH_PODS.test(key);
+  const hasPods = pods !== undefined && WITH_PODS.test(key);
   const all = [
     SUMMARY,
     hasPods && can("get", pods, namespace, "log") && LOGS,
-    hasPods && key === "pods" && can("create", pods, namespace, "exec") && TERMINAL,
-    (hasPods || (exists && key === "nodes")) && USAGE,
+    exists && hasPods && key === "pods" && can("create", pods, namespace, "exec") && TERMINAL,
+    (hasPods || WITH_USAGE.test(key)) && USAGE,
     (exists || hasDraft) && YAML,
     canRead("/troupe/events") && HISTORY,
     exists && canRead("/troupe/blame") && BLAME,

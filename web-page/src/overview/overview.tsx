@@ -9,17 +9,19 @@ import { EventList } from "../object/events";
 import { useCluster } from "../shell/context";
 import { href, listPath } from "../shell/route";
 import { View } from "../shell/view";
+import { verdictTone } from "../time/guard";
 import RecentChanges from "../time/recent-changes";
 import { Card, Problem } from "../ui";
 import { useClock } from "../ui/age";
 import { Icon } from "../ui/icon";
 import { Boundary } from "../ui/lazy";
 import { copyTroubles } from "./copies";
+import { GuardList, verdictsOf } from "./guard-list";
 import { ControlPlane, silentMembers, useMembers } from "./members";
 import { Nodes } from "./nodes";
 import { unservedServices } from "./services";
 import { TroubleList } from "./trouble-list";
-import { troubles } from "./troubles";
+import { keyOf, referenceTo, troubles } from "./troubles";
 
 function useKind(key: string, fieldSelector?: string): List {
   const { kinds, namespace } = useCluster();
@@ -107,13 +109,15 @@ export function Overview() {
     copyTroubles(copies.objects, namespace, now),
   );
   found.sort((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"));
+  const verdicts = verdictsOf([...deployments.objects, ...statefulSets.objects, ...daemonSets.objects]);
   const problems = [...new Set([...lists, copies].map(({ problem }) => problem)), membersProblem].filter(Boolean);
 
   const verdict = (): [Tone, string] => {
     const where = namespace ? ` in ${namespace}` : "";
     if (lists.some(({ loaded }) => !loaded)) return ["unknown", "Loading…"];
-    const count = found.length;
-    const tone = found[0]?.tone === "bad" ? "bad" : "busy";
+    const listed = new Set(found.map(({ subject }) => keyOf(subject)));
+    const count = found.length + verdicts.filter(({ object }) => !listed.has(keyOf(referenceTo(object)))).length;
+    const tone = found[0]?.tone === "bad" || verdicts.some(({ guard }) => verdictTone(guard.reason) === "bad") ? "bad" : "busy";
     if (count > 0) return [tone, `${count} problem${count === 1 ? "" : "s"}`];
     if (pods.forbidden) return ["unknown", `You may not list pods${where || " in all namespaces. Enter one at the top"}.`];
     return problems.length > 0
@@ -136,6 +140,11 @@ export function Overview() {
       </div>
       <div class="columns">
         <div class="stack">
+          {verdicts.length > 0 && (
+            <Card title="Guarded rollouts that failed">
+              <GuardList verdicts={verdicts} />
+            </Card>
+          )}
           {found.length > 0 && (
             <Card title={moment ? "What was wrong" : "What is wrong"}>
               <TroubleList troubles={found} />

@@ -1,9 +1,12 @@
 import type { ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
-import { href, objectPath } from "../shell/route";
+import { href } from "../shell/route";
 import { Missing } from "../ui";
+import { failedGuard, verdictText } from "./guard";
+import { GuardPanel } from "./guard-panel";
 import { type Author, about, ask, keyOf, nameOf, type Place, placeOfObject } from "./journal";
 import { Waiting, When } from "./parts";
+import { changeHref } from "./related-changes";
 import { timeText } from "./scale";
 import { UndoButton } from "./undo";
 import { undoOfChange } from "./undo-call";
@@ -19,7 +22,19 @@ interface Chain {
   note?: string;
 }
 
+/** What a failing pod started with, and healthy ones did not. */
+interface Difference extends Partial<Place> {
+  text: string;
+  time?: string;
+  revision?: number;
+  /** the command, if there is a change to undo */
+  undo?: string;
+}
+
 interface Explanation {
+  /** the most likely cause first */
+  differences?: Difference[];
+  guard?: { reason: string; message: string };
   answers: Chain[];
   predecessor?: { at: string };
   logs?: { container: string; lines: string[] }[];
@@ -31,6 +46,16 @@ const COLOURS = /\x1b\[[\d;]*[A-Za-z]/g;
 
 /** The causes of what happened to an object, down to the change of a person. */
 export default function Why(props: ObjectProps) {
+  const guard = failedGuard(props.object);
+  return (
+    <div class="time-view">
+      {guard && <GuardPanel {...props} guard={guard} />}
+      <Answers {...props} />
+    </div>
+  );
+}
+
+function Answers(props: ObjectProps) {
   const { now, moment } = useCluster();
   const place = placeOfObject(props);
   const at = moment?.toISOString();
@@ -38,12 +63,18 @@ export default function Why(props: ObjectProps) {
     ask<Explanation>(now, "why", { ...about(place), at }, signal),
   );
   if (answer.value === null) return <Waiting answer={answer} />;
-  const { answers, predecessor, logs = [], logsNote } = answer.value.head;
+  const { answers, differences = [], guard: told, predecessor, logs = [], logsNote } = answer.value.head;
   return (
-    <div class="time-view">
+    <>
       <Missing notes={answer.value.missing} />
+      {!failedGuard(props.object) && told && (
+        <p class="time-panel">
+          Guarded rollout: {verdictText(told.reason).toLowerCase()}. {told.message}
+        </p>
+      )}
+      {differences.length > 0 && <Differences differences={differences} />}
       {answers.map((chain) => (
-        <Causes key={chain.headline} chain={chain} />
+        <Causes key={chain.headline} chain={chain} isExplained={differences.some(({ undo }) => undo)} />
       ))}
       {predecessor && (
         <p>
@@ -58,11 +89,39 @@ export default function Why(props: ObjectProps) {
         </div>
       ))}
       {logsNote && <p class="time-quiet">{logsNote}</p>}
+    </>
+  );
+}
+
+function Differences({ differences }: { differences: Difference[] }) {
+  return (
+    <div class="time-panel">
+      <h2>What the failing pods started with</h2>
+      <ol class="time-list">
+        {differences.map(({ text, time, resource, namespace = "", name, revision, undo }, index) => {
+          const change = resource && name && revision ? { resource, namespace, name, revision } : undefined;
+          return (
+            <li key={index} class="time-row">
+              {time && <When at={time} place={change} />}
+              <span class="why-text">{text}</span>
+              {change && (
+                <span class="time-actions">
+                  <a href={changeHref(change)}>
+                    Diff<span class="visually-hidden"> of {nameOf(change)}</span>
+                  </a>
+                  {undo && <UndoButton options={undoOfChange(change)} about={`the change of ${nameOf(change)}`} />}
+                </span>
+              )}
+            </li>
+          );
+        })}
+      </ol>
     </div>
   );
 }
 
-function Causes({ chain: { headline, steps, note } }: { chain: Chain }) {
+/** @param isExplained whether a difference has an undo. A change in the chain has then only brought it to light */
+function Causes({ chain: { headline, steps, note }, isExplained }: { chain: Chain; isExplained: boolean }) {
   const rows = steps.filter((step) => "at" in step);
   return (
     <div class="time-panel">
@@ -77,15 +136,10 @@ function Causes({ chain: { headline, steps, note } }: { chain: Chain }) {
                 {row.text}
               </span>
               <span class="time-actions">
-                <a
-                  href={href({
-                    path: objectPath(row.resource, row.namespace, row.name, "history"),
-                    revision: String(row.revision),
-                  })}
-                >
+                <a href={changeHref(row)}>
                   Diff<span class="visually-hidden"> of {nameOf(row)}</span>
                 </a>
-                {row.origin === "person" && <UndoButton options={undoOfChange(row)} about={row.text} />}
+                {row.origin === "person" && !isExplained && <UndoButton options={undoOfChange(row)} about={row.text} />}
               </span>
             </li>
           ))}

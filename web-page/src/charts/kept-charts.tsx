@@ -1,0 +1,182 @@
+import type { ComponentChildren } from "preact";
+import { useMemo, useRef } from "preact/hooks";
+import type { ObjectProps } from "../api/objects";
+import { useGet } from "../api/use-get";
+import { hueOf } from "../logs/lines";
+import { podSpecOf } from "../object/uses";
+import { useCluster } from "../shell/context";
+import { about, type Change, placeOfObject } from "../time/journal";
+import { awayText, bounds, Notes, refusalText } from "../time/period";
+import { changeHref, changeText, useRelatedChanges } from "../time/related-changes";
+import { lengthText, type Period, placeOf, SECOND, timeText } from "../time/scale";
+import { Card, Empty, Problem } from "../ui";
+import { useClock } from "../ui/age";
+import { Some } from "../ui/some";
+import { type Bounds, boundsOf } from "./bounds";
+import { usePlot } from "./chart";
+import { type Curves, curvesOf, type KeptUsage, spread } from "./kept";
+import type { Scale } from "./plot";
+import { COUNT, CPU, MEMORY, RATE, SHARE } from "./scales";
+import { quantity } from "./usage";
+
+const POLL_MILLIS = 15_000;
+const MOST_LINES = 20;
+/** A chart of the past also shows what followed its moment, in this share of its width. */
+const AFTER = 0.2;
+const MARK_GAP = 0.08;
+
+const METRICS: [metric: string, title: string, scale: Scale][] = [
+  ["cpu", "CPU", CPU],
+  ["memory", "Memory", MEMORY],
+  ["requests", "Requests", RATE],
+  ["errors", "Errors", RATE],
+  ["restarts", "Restarts", COUNT],
+  ["throttled", "Throttling", SHARE],
+  ["volume", "Volume", MEMORY],
+];
+
+/** What one pod of an object asks for and may use, or what a node has. */
+function boundsFor({ kind, object }: ObjectProps, metric: string): Bounds {
+  if (metric !== "cpu" && metric !== "memory") return { request: null, limit: null };
+  if (kind.kind === "Node") return { request: null, limit: quantity(object.status?.allocatable?.[metric] ?? "0") || null };
+  return boundsOf([{ kind: "Pod", metadata: object.metadata, spec: { ...podSpecOf(object), nodeName: "any" } }], metric);
+}
+
+/** The usage that the nodes have kept of a period. @param instead shown while nothing is kept */
+export function KeptCharts({ kind, object, span, instead }: ObjectProps & { span: number; instead: ComponentChildren }) {
+  const { now, moment } = useCluster();
+  const clock = useClock(POLL_MILLIS);
+  const end = useMemo(
+    () => moment && Math.max(moment.getTime(), Math.min(moment.getTime() + AFTER * span, Date.now())),
+    [moment, span],
+  );
+  const period = { from: (end ?? clock) - span, to: end ?? clock };
+  const query = new URLSearchParams({ ...about(placeOfObject({ kind, object })), ...bounds(span, end) });
+  if (query.get("namespace") === "") query.delete("namespace");
+  const got = useGet<KeptUsage>(now, `/troupe/usage?${query}`, end === null ? { everyMillis: POLL_MILLIS } : {});
+  // The charts stay while the timeline plays.
+  const last = useRef<KeptUsage | undefined>(undefined);
+  last.current = got.failure ? undefined : (got.value ?? last.current);
+  const usage = last.current;
+  const related = useRelatedChanges({ kind, object }, span, end);
+  const changes = (related.changes ?? []).filter(({ at }) => Date.parse(at) >= period.from);
+  const charts = useMemo(
+    () => METRICS.flatMap(([metric, title, scale]) => (usage ? [{ metric, title, scale, curves: curvesOf(usage, metric) }] : [])),
+    [usage],
+  ).filter(({ curves }) => curves.lines.length > 0);
+  const failure = got.failure ?? got.setback;
+  const isRead = usage !== undefined || failure !== undefined;
+  return (
+    <>
+      <Problem text={failure ? refusalText(failure, "usage") : ""} />
+      <Notes notes={(usage?.missing ?? []).map(({ node, reason }) => awayText(node, reason))} />
+      {!isRead && <Empty>Loading…</Empty>}
+      {isRead && charts.length === 0 && (instead || (!failure && <Empty>No usage is kept of this period.</Empty>))}
+      {usage && charts.length > 0 && (
+        <>
+          <div class="usage-charts">
+            {charts.map(({ metric, ...chart }) => (
+              <KeptChart
+                key={metric}
+                limitName={kind.kind === "Node" ? "Allocatable" : "Limit"}
+                {...{ ...chart, ...boundsFor({ kind, object }, metric), period, changes, moment }}
+              />
+            ))}
+          </div>
+          <Notes notes={related.notes} />
+          {changes.length > 0 && <ChangeList changes={changes} />}
+          <p class="muted">
+            Each point stands for {lengthText(usage.stepSeconds * SECOND)}. Memory is its peak in that time, and 1000m is one
+            core.
+            {moment && " The solid upright line is the chosen moment."}
+          </p>
+        </>
+      )}
+    </>
+  );
+}
+
+function ChangeList({ changes }: { changes: Change[] }) {
+  return (
+    <Card title="Changes in this period">
+      <Some items={changes.toReversed()} first={10}>
+        {(change) => (
+          <li key={change.revision}>
+            <span class="chart-mark">{changes.indexOf(change) + 1}</span> <time dateTime={change.at}>{timeText(change.at)}</time>{" "}
+            <a href={changeHref(change)}>{changeText(change)}</a>
+          </li>
+        )}
+      </Some>
+    </Card>
+  );
+}
+
+interface Props extends Bounds {
+  title: string;
+  scale: Scale;
+  curves: Curves;
+  period: Period;
+  changes: Change[];
+  moment: Date | null;
+  limitName: string;
+}
+
+/** The table below the chart says the same in words. */
+function KeptChart({ title, scale, curves, period, changes, moment, request, limit, limitName }: Props) {
+  const highest = new Set(curves.lines.toSorted((a, b) => b.highest - a.highest).slice(0, MOST_LINES));
+  const lines = curves.lines
+    .map((line, index) => ({ line, colour: `oklch(0.62 0.15 ${hueOf(index)})` }))
+    .flatMap(({ line, colour }) => (highest.has(line) ? [{ ...line, colour }] : []));
+  const marks = changes.map(({ at }) => Date.parse(at));
+  const { place, pointed } = usePlot(
+    scale,
+    { times: curves.times, lines, request, limit, period, marks, moment: moment?.getTime() },
+    [curves, JSON.stringify([request, limit, period, marks, moment])],
+  );
+  const places = marks.map((time) => Math.min(1, placeOf(time, period)));
+  return (
+    <Card title={title} aside={<span class="muted chart-pointed">{pointed}</span>}>
+      {/* For a mouse. The list of changes has the same links. */}
+      <div class="chart-marks" aria-hidden="true">
+        {spread(places, MARK_GAP).map(({ index, place, more }) => {
+          const all = changes.slice(index, index + more + 1);
+          const link = { href: all[0] && changeHref(all[0]), title: all.map(changeText).join("\n") };
+          return (
+            <a key={index} class="chart-mark" tabIndex={-1} style={{ left: `${100 * place}%` }} {...link}>
+              {more > 0 ? `${index + 1}–${index + 1 + more}` : index + 1}
+            </a>
+          );
+        })}
+      </div>
+      <div class="chart-plot" role="img" aria-label={`Chart of ${title}. Its figures follow.`} ref={place} />
+      <table class="chart-lines">
+        <thead>
+          <tr>
+            <th scope="col">
+              {lines.length < curves.lines.length ? `The highest ${lines.length} of ${curves.lines.length}` : "Name"}
+            </th>
+            <th scope="col">Last</th>
+            <th scope="col">Highest</th>
+          </tr>
+        </thead>
+        <tbody>
+          {lines.map(({ name, colour, last, highest }) => (
+            <tr key={name}>
+              <th scope="row" class="chart-used" style={{ "--line": `2px solid ${colour}` }}>
+                {name || title}
+              </th>
+              <td>{scale.format(last)}</td>
+              <td>{scale.format(highest)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {(request !== null || limit !== null) && (
+        <p class="chart-figures muted">
+          {request !== null && <span class="chart-request">Requested {scale.format(request)}</span>}
+          {limit !== null && <span class="chart-limit">{`${limitName} ${scale.format(limit)}`}</span>}
+        </p>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,75 @@
+import { useMemo, useRef } from "preact/hooks";
+import { kindByKey } from "../api/discovery";
+import { containers, type ObjectProps, selectorText } from "../api/objects";
+import { statusOf } from "../api/status";
+import { useList } from "../api/use-list";
+import { podSpecOf } from "../object/uses";
+import { useCluster } from "../shell/context";
+import { go, useRoute } from "../shell/route";
+import { about, placeOfObject } from "../time/journal";
+import { isMostlyPast, Notes, PeriodChooser } from "../time/period";
+import { useRelatedChanges } from "../time/related-changes";
+import { timeText } from "../time/scale";
+import { Problem } from "../ui";
+import { LateInput } from "../ui/late-input";
+import { useKeptLines } from "./kept";
+import { finder, marksAmong } from "./lines";
+import { LogText } from "./log-text";
+import { ALL, useLogTools } from "./tools";
+
+/** What the nodes have kept of a period, also of pods that are gone. The nodes search it. */
+export function KeptLogs({ kind, object, span }: ObjectProps & { span: number }) {
+  const { now, moment, kinds } = useCluster();
+  const { name, namespace = "" } = object.metadata;
+  const { container: linked = ALL, pod = "", q: grep = "" } = useRoute().query;
+  const container = linked === ALL ? "" : linked;
+  const isPod = kind.kind === "Pod";
+  const end = moment?.getTime() ?? null;
+  const labelSelector = isPod ? "" : selectorText(object);
+  const pods = useList(labelSelector === "" ? undefined : kindByKey(kinds, "pods"), { namespace, labelSelector }).objects;
+  const names = containers({ ...object, spec: podSpecOf(object) ?? {} });
+  const tools = useLogTools(name, isPod, container === "" && names.length > 1, true);
+  const subject = pod === "" ? about(placeOfObject({ kind, object })) : { object: `pods/${pod}`, namespace };
+  const { lines, notes, problem, isLoading } = useKeptLines(now, { ...subject, container, grep, tail: tools.amount }, span, end);
+  const related = useRelatedChanges({ kind, object }, span, end);
+  const rows = useMemo(() => marksAmong(lines, related.changes ?? []), [lines, related.changes]);
+  const find = useMemo(() => finder(grep), [grep]);
+  // A pod stays in the choice while the lines of another one are shown.
+  const seen = useRef(new Set<string>()).current;
+  for (const { source } of lines) seen.add(source.pod);
+  const states = new Map(pods.map((one) => [one.metadata.name, statusOf(one)?.text]));
+  const podNames = [...new Set([...states.keys(), ...seen, pod])].filter(Boolean).sort();
+  const empty = grep === "" ? "No lines are kept of this period." : "No line of this period matches.";
+  return (
+    <div class="logs">
+      <div class="toolbar">
+        <LateInput label="Search the log" placeholder="Search, then Enter" value={grep} commit={(q) => go({ q }, true)} />
+        <PeriodChooser span={span} live={moment === null && !isMostlyPast({ kind, object }) ? "Running containers" : ""} />
+        {!isPod && (
+          <select aria-label="Pod" value={pod} onChange={(event) => go({ pod: event.currentTarget.value }, true)}>
+            <option value="">All pods</option>
+            {podNames.map((one) => (
+              <option key={one} value={one}>{`${one} (${states.get(one) ?? "gone"})`}</option>
+            ))}
+          </select>
+        )}
+        {tools.containerChooser(container, names, true)}
+        {tools.amountChooser}
+        {tools.looks(lines)}
+      </div>
+      <Problem text={problem} />
+      <Notes notes={[...notes, ...related.notes]} />
+      <LogText
+        key={JSON.stringify([pod, container, grep, span, end])}
+        label={`Log of ${pod || name}`}
+        note={isLoading ? "Loading…" : problem === "" ? empty : ""}
+        {...{ rows, find, ...tools.look }}
+      />
+      <p class="muted">
+        {lines.length === tools.amount && "The last "}
+        {lines.length} {lines.length === 1 ? "line" : "lines"} up to {end === null ? "now" : timeText(end)}
+        {!isPod && pod === "" && ", also of pods that are gone"}
+      </p>
+    </div>
+  );
+}
