@@ -23,7 +23,7 @@ const POLL_MILLIS = 15_000;
 const MOST_LINES = 20;
 /** A chart of the past also shows what followed its moment, in this share of its width. */
 const AFTER = 0.2;
-const MARK_GAP = 0.08;
+const MARK_GAP = 0.07;
 
 const METRICS: [metric: string, title: string, scale: Scale][] = [
   ["cpu", "CPU", CPU],
@@ -64,6 +64,7 @@ export function KeptCharts({ kind, object, span, instead }: ObjectProps & { span
     () => METRICS.flatMap(([metric, title, scale]) => (usage ? [{ metric, title, scale, curves: curvesOf(usage, metric) }] : [])),
     [usage],
   ).filter(({ curves }) => curves.lines.length > 0);
+  const names = [...new Set(charts.flatMap(({ curves }) => curves.lines.map(({ name }) => name)))];
   const failure = got.failure ?? got.setback;
   const isRead = usage !== undefined || failure !== undefined;
   return (
@@ -79,7 +80,7 @@ export function KeptCharts({ kind, object, span, instead }: ObjectProps & { span
               <KeptChart
                 key={metric}
                 limitName={kind.kind === "Node" ? "Allocatable" : "Limit"}
-                {...{ ...chart, ...boundsFor({ kind, object }, metric), period, changes, moment }}
+                {...{ ...chart, ...boundsFor({ kind, object }, metric), names, period, changes, moment }}
               />
             ))}
           </div>
@@ -115,6 +116,8 @@ interface Props extends Bounds {
   title: string;
   scale: Scale;
   curves: Curves;
+  /** those of the lines of all charts, so that a pod has one colour */
+  names: string[];
   period: Period;
   changes: Change[];
   moment: Date | null;
@@ -122,11 +125,11 @@ interface Props extends Bounds {
 }
 
 /** The table below the chart says the same in words. */
-function KeptChart({ title, scale, curves, period, changes, moment, request, limit, limitName }: Props) {
+function KeptChart({ title, scale, curves, names, period, changes, moment, request, limit, limitName }: Props) {
   const highest = new Set(curves.lines.toSorted((a, b) => b.highest - a.highest).slice(0, MOST_LINES));
   const lines = curves.lines
-    .map((line, index) => ({ line, colour: `oklch(0.62 0.15 ${hueOf(index)})` }))
-    .flatMap(({ line, colour }) => (highest.has(line) ? [{ ...line, colour }] : []));
+    .filter((line) => highest.has(line))
+    .map((line) => ({ ...line, colour: `oklch(0.62 0.15 ${hueOf(names.indexOf(line.name))})` }));
   const marks = changes.map(({ at }) => Date.parse(at));
   const { place, pointed } = usePlot(
     scale,
@@ -140,7 +143,7 @@ function KeptChart({ title, scale, curves, period, changes, moment, request, lim
       <div class="chart-marks" aria-hidden="true">
         {spread(places, MARK_GAP).map(({ index, place, more }) => {
           const all = changes.slice(index, index + more + 1);
-          const link = { href: all[0] && changeHref(all[0]), title: all.map(changeText).join("\n") };
+          const link = { href: all.map(changeHref).at(-1), title: all.map(changeText).join("\n") };
           return (
             <a key={index} class="chart-mark" tabIndex={-1} style={{ left: `${100 * place}%` }} {...link}>
               {more > 0 ? `${index + 1}–${index + 1 + more}` : index + 1}

@@ -43,7 +43,7 @@ export function KeptLogs({ kind, object, span }: ObjectProps & { span: number })
   return (
     <div class="logs">
       <div class="toolbar">
-        <LateInput label="Search the log" placeholder="Search, then Enter" value={grep} commit={(q) => go({ q }, true)} />
+        <LateInput label="Search the log" placeholder="Exact text, then Enter" value={grep} commit={(q) => go({ q }, true)} />
         <PeriodChooser span={span} live={moment === null && !isMostlyPast({ kind, object }) ? "Running containers" : ""} />
         {!isPod && (
           <select aria-label="Pod" value={pod} onChange={(event) => go({ pod: event.currentTarget.value }, true)}>

@@ -1,5 +1,6 @@
 import { Refusal, reason } from "../api/api";
 import type { ObjectProps } from "../api/objects";
+import { useCluster } from "../shell/context";
 import { go } from "../shell/route";
 import { DAY, HOUR, lengthText, MINUTE } from "./scale";
 
@@ -26,14 +27,15 @@ export function bounds(span: number, end: number | null): { since: string; until
   return { since: new Date(end - span).toISOString(), until: new Date(end).toISOString() };
 }
 
-/** @param live the name of the choice that has only the present; empty in the past */
+/** @param live the name of the choice that has only the present; empty if there is none */
 export function PeriodChooser({ span, live }: { span: number | undefined; live: string }) {
+  const { moment } = useCluster();
   const chosen = [...SPANS].find(([, length]) => length === span)?.[0] ?? LIVE;
   return (
     <select aria-label="Period" value={chosen} onChange={(event) => go({ span: event.currentTarget.value }, true)}>
       {live !== "" && <option value={LIVE}>{live}</option>}
       {[...SPANS].map(([name, length]) => (
-        <option key={name} value={name}>{`${live === "" ? "Period of" : "Last"} ${lengthText(length)}`}</option>
+        <option key={name} value={name}>{`${moment ? "Period of" : "Last"} ${lengthText(length)}`}</option>
       ))}
     </select>
   );

@@ -26,7 +26,7 @@ export function isTelling(change: Change): boolean {
   return change.origin === "person" && !fields.includes("status") && summary(change) !== ONLY_BOOKKEEPING;
 }
 
-export const changeText = (change: Change) => `${authorText(change)} changed ${nameOf(change)}: ${summary(change)}`;
+export const changeText = (change: Change) => `${authorText(change)}, ${nameOf(change)}: ${summary(change)}`;
 
 /** The link to the diff of a change. */
 export const changeHref = ({ resource, namespace, name, revision }: Place & { revision: number }) =>

@@ -74,7 +74,7 @@ function Answers(props: ObjectProps) {
       )}
       {differences.length > 0 && <Differences differences={differences} />}
       {answers.map((chain) => (
-        <Causes key={chain.headline} chain={chain} isExplained={differences.some(({ undo }) => undo)} />
+        <Causes key={chain.headline} chain={chain} differences={differences} />
       ))}
       {predecessor && (
         <p>
@@ -120,8 +120,9 @@ function Differences({ differences }: { differences: Difference[] }) {
   );
 }
 
-/** @param isExplained whether a difference has an undo. A change in the chain has then only brought it to light */
-function Causes({ chain: { headline, steps, note }, isExplained }: { chain: Chain; isExplained: boolean }) {
+function Causes({ chain: { headline, steps, note }, differences }: { chain: Chain; differences: Difference[] }) {
+  // What has made a pod start anew has only brought the difference to light.
+  const isExplained = (row: Row) => differences.some(({ undo }) => undo || row.resource === "pods");
   const rows = steps.filter((step) => "at" in step);
   return (
     <div class="time-panel">
@@ -139,7 +140,7 @@ function Causes({ chain: { headline, steps, note }, isExplained }: { chain: Chai
                 <a href={changeHref(row)}>
                   Diff<span class="visually-hidden"> of {nameOf(row)}</span>
                 </a>
-                {row.origin === "person" && !isExplained && <UndoButton options={undoOfChange(row)} about={row.text} />}
+                {row.origin === "person" && !isExplained(row) && <UndoButton options={undoOfChange(row)} about={row.text} />}
               </span>
             </li>
           ))}

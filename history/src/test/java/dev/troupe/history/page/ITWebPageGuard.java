@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class ITWebPageGuard extends PageInBrowser {
     private static final String EVIDENCE = "2 of 2 new pods crashed " + MARKUP;
-    private static final String MARK = "alice changed configmaps/settings: data.mode = wrong";
+    private static final String MARK = "alice, configmaps/settings: data.mode = wrong";
 
     @Test
     void theFirstScreenLeadsToTheChangeTheLogsAndTheChartsOfAnUndo() {
