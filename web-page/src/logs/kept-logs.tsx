@@ -2,12 +2,14 @@ import { useMemo, useRef } from "preact/hooks";
 import { kindByKey } from "../api/discovery";
 import { containers, type ObjectProps, selectorText } from "../api/objects";
 import { statusOf } from "../api/status";
+import { useGet } from "../api/use-get";
 import { useList } from "../api/use-list";
+import type { KeptUsage } from "../charts/kept";
 import { podSpecOf } from "../object/uses";
 import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
 import { about, placeOfObject } from "../time/journal";
-import { isMostlyPast, Notes, PeriodChooser } from "../time/period";
+import { bounds, isMostlyPast, Notes, PeriodChooser } from "../time/period";
 import { useRelatedChanges } from "../time/related-changes";
 import { timeText } from "../time/scale";
 import { Problem } from "../ui";
@@ -29,7 +31,8 @@ export function KeptLogs({ kind, object, span }: ObjectProps & { span: number })
   const pods = useList(labelSelector === "" ? undefined : kindByKey(kinds, "pods"), { namespace, labelSelector }).objects;
   const names = containers({ ...object, spec: podSpecOf(object) ?? {} });
   const tools = useLogTools(name, isPod, container === "" && names.length > 1, true);
-  const subject = pod === "" ? about(placeOfObject({ kind, object })) : { object: `pods/${pod}`, namespace };
+  const whole = about(placeOfObject({ kind, object }));
+  const subject = pod === "" ? whole : { object: `pods/${pod}`, namespace };
   const { lines, notes, problem, isLoading } = useKeptLines(now, { ...subject, container, grep, tail: tools.amount }, span, end);
   const related = useRelatedChanges({ kind, object }, span, end);
   const rows = useMemo(() => marksAmong(lines, related.changes ?? []), [lines, related.changes]);
@@ -37,6 +40,10 @@ export function KeptLogs({ kind, object, span }: ObjectProps & { span: number })
   // A pod stays in the choice while the lines of another one are shown.
   const seen = useRef(new Set<string>()).current;
   for (const { source } of lines) seen.add(source.pod);
+  // Busy pods may push all lines of a failed one out of view. The usage names every pod of the period.
+  const query = new URLSearchParams({ ...whole, ...bounds(span, end), metrics: "restarts" });
+  const { value: usage } = useGet<KeptUsage>(now, isPod ? "" : `/troupe/usage?${query}`);
+  for (const { labels } of usage?.series ?? []) seen.add(labels?.pod ?? "");
   const states = new Map(pods.map((one) => [one.metadata.name, statusOf(one)?.text]));
   const podNames = [...new Set([...states.keys(), ...seen, pod])].filter(Boolean).sort();
   const empty = grep === "" ? "No lines are kept of this period." : "No line of this period matches.";

@@ -16,7 +16,9 @@ export function GuardPanel({ kind, object, guard }: ObjectProps & { guard: Condi
   const time = verdictTime(guard);
   const { changes, notes } = useRelatedChanges({ kind, object }, DAY, time === undefined ? null : time + UNDO_MILLIS);
   const shown = (changes ?? []).slice(-SHOWN).reverse();
-  const suspect = shown.find(({ origin, at }) => origin === "person" && Date.parse(at) < (time ?? 0) - 2 * SECOND);
+  const suspect = shown.find(
+    ({ origin, cause, at }) => origin === "person" && !cause && Date.parse(at) < (time ?? 0) - 2 * SECOND,
+  );
   return (
     <div class="time-panel">
       <h2>

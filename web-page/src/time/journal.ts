@@ -21,6 +21,8 @@ export interface Author {
 export interface Change extends Place, Author {
   facts: string[];
   patch?: Record<string, unknown>;
+  /** only if a controller has written it, maybe in the name of a person */
+  cause?: { reason: string };
 }
 
 /** A value is missing where the field is. */
