@@ -10,8 +10,8 @@ import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
-import dev.troupe.testkit.Browser.KeyName;
 import dev.troupe.testkit.Browser;
+import dev.troupe.testkit.Browser.KeyName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
