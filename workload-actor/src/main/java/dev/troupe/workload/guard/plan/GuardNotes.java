@@ -78,7 +78,7 @@ public record GuardNotes(
      * @param since in milliseconds of the epoch
      * @param edited when the first of the later edits came, likewise
      * @param sick the old pods were in trouble when it began
-     * @param sound it is rolled out, and nothing speaks against it so far
+     * @param sound it has been rolled out for some seconds, and nothing speaks against it so far
      * @param oldErrorPercent the highest share of failed requests that the old pods have had
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuardSteps {
     /** An edit of a ConfigMap or Secret that follows a new template within this time belongs to the same change. */
-    private static final Duration TOGETHER = Duration.ofSeconds(10);
+    static final Duration TOGETHER = Duration.ofSeconds(10);
 
     private static final int REMEMBERED = 20;
 
@@ -70,7 +70,8 @@ public final class GuardSteps {
             return guard.atRest(present, report(GuardPhase.ARMED, "The last change was taken back.", now));
         }
         boolean sameTemplate = present.template().equals(watched.seen().template());
-        if (watched.sound() && !sameTemplate) {
+        boolean ownRestart = present.partsSince(watched.change()).equals(List.of(present.template()));
+if (watched.sound() && !sameTemplate && !ownRestart) {
             return begin(guard, watched.change(), present, sick, now);
         }
         Duration age = Duration.ofMillis(Math.abs(now.toEpochMilli() - watched.since()));

@@ -138,8 +138,7 @@ public final class RolloutEvidence {
         if (charge.isEmpty() && clock.minus(progress).compareTo(patience) > 0) {
             return new GuardFinding.Unclear(doubt);
         }
-        boolean sound = changesTemplate()
-                && rolledOut
+        boolean sound = changesTemplate() && calm.compareTo(GuardSteps.TOGETHER) >= 0
                 && charge.isEmpty()
                 && fresh.stream().allMatch(pod -> of(pod).counted() == 0);
         return new GuardFinding.Open(sound, requests.oldErrorPercent());
