@@ -11,6 +11,7 @@ import dev.troupe.client.command.HistoryCommand;
 import dev.troupe.client.command.ImageCommand;
 import dev.troupe.client.command.KeptCommand;
 import dev.troupe.client.command.LogLevelCommand;
+import dev.troupe.client.command.LogsCommand;
 import dev.troupe.client.command.NetworkCommand;
 import dev.troupe.client.command.PlanCommand;
 import dev.troupe.client.command.PolicyCommand;
@@ -44,6 +45,7 @@ public final class ClientMain {
                 .add(
                         Topic.HISTORY,
                         WhyCommand.class,
+                        LogsCommand.class,
                         UndoCommand.class,
                         HistoryCommand.class,
                         BlameCommand.class,

@@ -14,6 +14,8 @@ import dev.troupe.apiserver.review.Review;
 import dev.troupe.apiserver.review.Reviews;
 import dev.troupe.apiserver.verb.ApiRequest;
 import dev.troupe.history.blame.BlameRoute;
+import dev.troupe.history.logs.LogsRoute;
+import dev.troupe.history.logs.PastLog;
 import dev.troupe.history.past.Catalogs;
 import dev.troupe.history.past.MomentRoute;
 import dev.troupe.history.past.PastApi;
@@ -30,6 +32,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.simulation.Planner;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -50,7 +53,8 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
                 ports.kinds(),
                 ports.clock(),
                 server.verbs().workers());
-        Map<String, HistoryRoute> routes = Map.of(
+        LogsRoute logs = new LogsRoute(parts, server.logs());
+        Map<String, HistoryRoute> routes = new HashMap<>(Map.of(
                 "get at", new MomentRoute(parts),
                 "get blame", new BlameRoute(parts),
                 "get kept", new KeptRoute(parts),
@@ -59,10 +63,12 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
                 "get why", new WhyRoute(parts, server.logs()),
                 "post undo", new UndoRoute(parts, server.loopback()),
                 "post policy-trial", new PolicyTrialRoute(parts, ports.hooks().conversions()),
-                "post plan", new PlanRoute(planner));
+                "post plan", new PlanRoute(planner)));
+        routes.put("get logs", logs);
+        routes.put("delete logs", logs::erase);
         return new Served(
                 new HistoryHandler(parts, routes),
-                new PastApi(parts, catalogs(server), server.verbs(), server.watches()));
+                new PastApi(parts, catalogs(server), server.verbs(), server.watches(), new PastLog(parts, server.logs())));
     }
 
     private static Catalogs catalogs(HistoryApi.ServerParts server) {

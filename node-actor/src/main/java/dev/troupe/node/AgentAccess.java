@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.node.archive.LogArchive;
 import dev.troupe.node.log.KeptLogs;
 import dev.troupe.node.log.LogPublisher;
 import dev.troupe.node.log.LogQuery;
@@ -24,6 +25,7 @@ import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.pod.ContainerChoice;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,8 +51,10 @@ public final class AgentAccess implements NodeAccess {
     private final ContainerRuntime runtime;
     private final ChangeFeed feed;
     private final UsageMeter meter;
+    private final LogArchive archive;
 
-    public AgentAccess(NodeAgentSettings settings, ContainerRuntime runtime, ChangeFeed feed, UsageMeter meter) {
+    public AgentAccess(NodeAgentSettings settings, ContainerRuntime runtime, ChangeFeed feed, UsageMeter meter, LogArchive archive) {
+        this.archive = archive;
         this.settings = settings;
         this.runtime = runtime;
         this.feed = feed;
@@ -89,6 +93,16 @@ public final class AgentAccess implements NodeAccess {
     public CompletionStage<JsonNode> lastLines(String uid) {
         KeptLogs logs = new KeptLogs(settings.paths());
         return translated(CompletableFuture.supplyAsync(() -> logs.read(uid), Thread::startVirtualThread));
+    }
+
+    @Override
+    public CompletionStage<Flow.Publisher<ByteBuffer>> searchLogs(LogSearch search) {
+        return translated(CompletableFuture.supplyAsync(() -> archive.search(search), Thread::startVirtualThread));
+    }
+
+    @Override
+    public CompletionStage<Integer> eraseLogs(LogSearch.Scope scope) {
+        return translated(archive.erase(scope));
     }
 
     @Override

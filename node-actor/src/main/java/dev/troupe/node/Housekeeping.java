@@ -7,6 +7,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
+import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.DiskPressure;
 import dev.troupe.node.plan.eviction.EvictionRanking;
@@ -61,6 +62,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
     private int failures;
+    private boolean wasShort;
 
     /** Messages of this actor. */
     sealed interface Command {}
@@ -145,6 +147,10 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                 new ArrayList<>(machine.thresholds().observeImages(space, now));
         boolean imagesShort = !shortages.isEmpty();
         shortages.addAll(machine.thresholds().observeNode(nodeSpace(), now));
+        if (waitsForKeptLogs(!shortages.isEmpty())) {
+            again();
+            return;
+        }
         if (collection == null) {
             begin(space, shortages, now);
         }
@@ -169,6 +175,13 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                         .limit(settings.mostImagesTold())
                         .toList()));
         again();
+    }
+
+    /** Kept logs go before images and pods. Their archive deletes them within seconds, so one more look is enough. */
+    private boolean waitsForKeptLogs(boolean isShort) {
+        boolean waits = isShort && !wasShort && LogHandover.holdsLogs(parts.settings().paths().logs());
+        wasShort = isShort;
+        return waits;
     }
 
     private void begin(DiskSpace space, List<EvictionRanking.Shortage> shortages, Instant now) {

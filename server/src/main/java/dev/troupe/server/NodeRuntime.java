@@ -15,6 +15,8 @@ import dev.troupe.node.PortCondition;
 import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.adapter.simulated.SimulatedRuntime;
+import dev.troupe.node.archive.ArchiveSettings;
+import dev.troupe.node.archive.LogArchive;
 import dev.troupe.node.chaos.ChaosSettings;
 import dev.troupe.node.chaos.CrashHold;
 import dev.troupe.node.chaos.NodeDamage;
@@ -95,6 +97,7 @@ final class NodeRuntime {
     private final ImageMounts imageVolumes;
     private final ImageSharingSetup sharing;
     private final UsageMeter meter;
+    private final LogArchive logs;
     private final StaticPods statics;
     private final NodeDamage damage;
     private final Config config;
@@ -118,6 +121,7 @@ final class NodeRuntime {
         this.imageVolumes = imageVolumes;
         this.sharing = sharing;
         this.meter = new UsageMeter(settings, runtime, runtimePid);
+        this.logs = new LogArchive(settings.name(), settings.paths(), ArchiveSettings.of(config.getConfig("troupe.node"), config.getDuration("troupe.persistence.history.retention")));
         this.statics = new StaticPods(
                 settings.name(), settings.staticPodPath(), settings.paths().state());
         this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);
@@ -206,6 +210,10 @@ final class NodeRuntime {
         startNetworkServices(system, api, cluster, events, lease, clock);
         system.systemActorOf(statics.keeper(cluster, api, clock, blocking), "static-pods", Props.empty());
         ChangeFeed feed = statics.feed(cluster);
+        if (!config.getBoolean(FORK)) {
+            logs.start(feed, clock);
+            system.getWhenTerminated().thenRunAsync(logs::close, blocking);
+        }
         ObjectClient objects = statics.client(api, blocking);
         EndpointDrain rotation = network.map(pods -> pods.proxy().rotation()).orElse(EndpointDrain.NONE);
         DynamicResources claims =
@@ -312,7 +320,7 @@ final class NodeRuntime {
     }
 
     NodeAccess access(ChangeFeed feed) {
-        return new AgentAccess(settings, runtime, statics.feed(feed), meter);
+        return new AgentAccess(settings, runtime, statics.feed(feed), meter, logs);
     }
 
     /** Starts to serve a kubelet's API. */

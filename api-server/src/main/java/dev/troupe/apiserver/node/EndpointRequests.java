@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.StreamResetException;
 import java.io.UncheckedIOException;
@@ -38,11 +39,15 @@ final class EndpointRequests {
      * @param patience how long a node that has accepted the request may take to start its response
      */
     Future<HttpClientResponse> get(StreamTarget.Node target, Duration patience) {
+        return request(HttpMethod.GET, target, patience);
+    }
+
+    private Future<HttpClientResponse> request(HttpMethod method, StreamTarget.Node target, Duration patience) {
         HttpConnectOptions node = new HttpConnectOptions()
                 .setHost(target.host())
                 .setPort(target.port())
                 .setSsl(true);
-        RequestOptions request = new RequestOptions()
+        RequestOptions request = new RequestOptions().setMethod(method)
                 .setHost(Authority.bracketed(target.host()))
                 .setPort(target.port())
                 .setURI(target.uri())
@@ -59,7 +64,11 @@ final class EndpointRequests {
 
     /** As {@link #get}, with the complete body. */
     Future<Buffer> body(StreamTarget.Node target, Duration patience) {
-        return get(target, patience)
+        return body(HttpMethod.GET, target, patience);
+    }
+
+    Future<Buffer> body(HttpMethod method, StreamTarget.Node target, Duration patience) {
+        return request(method, target, patience)
                 .compose(response -> response.body()
                         .eventually(() -> response.request().connection().close()));
     }

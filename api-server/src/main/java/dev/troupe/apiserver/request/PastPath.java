@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.request;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Resources;
 import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.httpserver.PathParts;
 import dev.troupe.httpserver.RequestInfo;
@@ -90,11 +91,16 @@ public record PastPath(String moment, String rest) {
         return info.verb().equals("create") && ABOUT_THE_CALLER.contains(info.groupResource());
     }
 
+    /** Whether a request is for {@code pods/log}. */
+    public static boolean isLog(RequestInfo info) {
+        return info.groupResource().equals(Resources.PODS) && info.subresource().equals("log");
+    }
+
     /** @throws ApiException 405 for a write, and for what needs a running container */
     public void requireReading(RequestInfo info) {
         String shown = "this is the cluster at revision " + revision();
-        if (info.mayLast() && !info.subresource().isEmpty() && !info.verb().equals("watch")) {
-            throw ApiException.methodNotAllowed(shown + ": the past has only objects, and " + info.resource() + '/'
+        if (info.mayLast() && !isLog(info) && !info.subresource().isEmpty() && !info.verb().equals("watch")) {
+            throw ApiException.methodNotAllowed(shown + ": the past has only objects and logs, and " + info.resource() + '/'
                     + info.subresource() + " needs the running cluster");
         }
         if (!READING.contains(info.verb())) {

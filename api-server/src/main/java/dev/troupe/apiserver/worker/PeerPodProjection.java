@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.PodLifecycle;
+import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
 
-/** The fields of other nodes' pods and of namespaces that workers may see: those that network policies use. */
+/** The fields of other nodes' pods and of namespaces that workers may see: those that network policies use, and whether logs are kept. */
 final class PeerPodProjection {
 
     private PeerPodProjection() {}
@@ -20,8 +21,12 @@ final class PeerPodProjection {
     }
 
     static StoredObject ofNamespace(StoredObject namespace) {
-        return StoredObject.of(namespace.key(), reduced(namespace.tree(), "Namespace"))
-                .at(namespace.revision());
+        ObjectNode tree = reduced(namespace.tree(), "Namespace");
+        String keepLogs = namespace.metadata().annotation(LogSearch.KEEP_ANNOTATION);
+        if (keepLogs.equals("false")) {
+            Json.child(Json.child(tree, "metadata"), "annotations").put(LogSearch.KEEP_ANNOTATION, keepLogs);
+        }
+        return StoredObject.of(namespace.key(), tree).at(namespace.revision());
     }
 
     private static Optional<ObjectNode> pod(ObjectNode full) {

@@ -19,6 +19,7 @@ public final class HistoryPaths {
             "get blame",
             "get kept",
             "get why",
+            "get logs",
             "get marks",
             "get versions",
             "post plan",
@@ -36,6 +37,10 @@ public final class HistoryPaths {
      * these requests is authorized by itself.
      */
     static RequestInfo authorizedAs(RequestInfo info) {
+        if (!info.resourceRequest() && info.verb().equals("delete") && info.path().equals(PREFIX + "logs")) {
+            // The route asks for the right to delete pods/log.
+            return new RequestInfo(false, "get", info.path(), "", "", "", "", "", "");
+        }
         return info.isPostTo(PREFIX + "undo")
                 ? new RequestInfo(false, "get", PREFIX + "versions", "", "", "", "", "", "")
                 : info;

@@ -94,6 +94,7 @@ class ArchitectureTest {
             "ContainerdProcess",
             "EmbeddedPostgres",
             "KeptLogs",
+            "LogHandover",
             "LogRotation",
             "RotatingFile",
             // Files that each start of a node or a pod writes again, and temporary ones.

@@ -1,6 +1,8 @@
 package dev.troupe.history.past;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.render.Renderers;
 import dev.troupe.apiserver.request.PastPath;
@@ -16,6 +18,7 @@ import dev.troupe.apiserver.verb.VerbDependencies;
 import dev.troupe.apiserver.verb.VerbTable;
 import dev.troupe.apiserver.watch.WatchSettings;
 import dev.troupe.apiserver.watch.WatchVerb;
+import dev.troupe.history.logs.PastLog;
 import dev.troupe.history.query.HistoryLimits;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.httpserver.EventLoop;
@@ -44,10 +47,12 @@ public final class PastApi {
     private final Catalogs catalogs;
     private final VerbDependencies present;
     private final WatchSettings watches;
+    private final PastLog logs;
     private final TablePrinters printers = new TablePrinters();
     private final HistoryLimits limits;
 
-    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches) {
+    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastLog logs) {
+        this.logs = logs;
         this.parts = parts;
         this.catalogs = catalogs;
         this.present = present;
@@ -91,6 +96,12 @@ public final class PastApi {
                         throw ApiException.noSuchPath();
                     }
                     PastReader reader = new PastReader(parts, revision, caller, share, requestContext::warnOfBody);
+                    if (PastPath.isLog(info)) {
+                        ResourceKey pod = request.apply(resource).key();
+                        reader.authorize(info, Resources.PODS);
+                        logs.serve(new PastFeed(reader).find(pod).orElseThrow(() -> ApiException.notFound(pod)), time.orElseGet(catalog::written), requestContext, caller);
+                        return;
+                    }
                     Verb verb = verbs(reader, time.orElseGet(catalog::written)).find(info, resource);
                     reader.authorize(
                             info.selecting(requestContext.query()),

@@ -24,6 +24,13 @@ public final class LineResponse {
         line(out, Json.write(line));
     }
 
+    /** Sends the head and all lines so far. Unlike a flush, it fails if the client is gone although nothing is new. */
+    public static void touch(OutputStream out) throws IOException {
+        if (out instanceof StreamingResponse response) {
+            response.touch();
+        }
+    }
+
     static void line(OutputStream out, byte[] line) {
         try {
             out.write(line);

@@ -57,9 +57,13 @@ final class StreamingResponse extends OutputStream {
     /** Sends the buffered bytes and returns when the connection accepts more. */
     @Override
     public void flush() throws IOException {
-        if (filled == 0) {
-            return;
+        if (filled > 0) {
+            touch();
         }
+    }
+
+    /** As {@link #flush}, also without bytes. */
+    void touch() throws IOException {
         Buffer bytes = Buffer.buffer(Arrays.copyOf(chunk, filled));
         filled = 0;
         boolean first = !begun;

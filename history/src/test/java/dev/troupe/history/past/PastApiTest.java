@@ -222,7 +222,7 @@ final class PastApiTest {
         assertRefused(server.post(AT + "/api/v1/namespaces/default/configmaps", map), 405, "the past is read-only");
         assertRefused(server.delete(AT + "/api/v1/namespaces/default"), 405, "the past is read-only");
         assertRefused(server.patch(MAPS + "/a", "application/merge-patch+json", "{}"), 405, "the past is read-only");
-        for (String part : List.of("log", "exec", "attach", "portforward", "proxy/x")) {
+        for (String part : List.of("exec", "attach", "portforward", "proxy/x")) {
             assertRefused(
                     server.get(AT + "/api/v1/namespaces/shop/pods/web/" + part), 405, "needs the running cluster");
         }

@@ -5,8 +5,11 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.node.NodeAccess;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
 
 /** Handles requests for pods' logs and streams, for clients of the API and for other nodes. */
 public final class PodStreams {
@@ -50,6 +53,17 @@ public final class PodStreams {
         return http.getHeader("Upgrade") != null
                 && connection != null
                 && connection.toLowerCase(Locale.ROOT).contains("upgrade");
+    }
+
+    /** Streams text as fast as the client reads it. */
+    public static void send(CompletionStage<Flow.Publisher<ByteBuffer>> text, RequestContext requestContext) {
+        text.whenComplete((publisher, failure) -> {
+            if (failure != null) {
+                requestContext.fail(failure);
+            } else {
+                publisher.subscribe(new LogResponse(requestContext, false));
+            }
+        });
     }
 
     /** Streams a container's log. */

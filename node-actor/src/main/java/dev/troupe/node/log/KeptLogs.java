@@ -110,6 +110,16 @@ public final class KeptLogs {
         }
     }
 
+    /** Deletes the kept lines of the pods with some uids. */
+    public void erase(Predicate<String> uids) throws IOException {
+        for (Path file : list(paths.lastLines())) {
+            Matcher name = KEPT_NAME.matcher(file.getFileName().toString());
+            if (name.matches() && uids.test(name.group(1))) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
     /** The last lines of each known run of a pod's containers, as {@code NodeAccess.lastLines} describes them. */
     public ArrayNode read(String uid) {
         Map<String, ObjectNode> found = new TreeMap<>();

@@ -69,6 +69,7 @@ public final class LogRotation {
         List<Path> moved = LogParts.moved(log);
         // The log itself and the part that it is about to become count too.
         for (int i = 0; i <= moved.size() - Math.max(1, maxFiles - 1); i++) {
+            LogHandover.offer(moved.get(i));
             Files.deleteIfExists(moved.get(i));
         }
     }

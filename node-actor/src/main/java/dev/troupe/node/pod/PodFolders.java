@@ -2,6 +2,7 @@ package dev.troupe.node.pod;
 
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.log.KeptLogs;
+import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.node.plan.config.CollectorPaths;
@@ -84,6 +85,7 @@ public final class PodFolders {
                     for (Path log : logs.filter(p -> p.getFileName().toString().endsWith("_" + uid))
                             .toList()) {
                         kept.keepAll(log);
+                        LogHandover.offerAll(log);
                         FileTrees.delete(log);
                         links.remove(log);
                     }
@@ -109,6 +111,7 @@ public final class PodFolders {
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(p -> p.getFileName().toString().startsWith(name))
                     .toList()) {
+                LogHandover.offer(file);
                 Files.deleteIfExists(file);
             }
             links.remove(log);

@@ -146,6 +146,11 @@ final class EndpointHandler {
             successorCalls(requestContext);
             return;
         }
+        if (path.equals(NodePaths.LOGS)) {
+            auth.requireDirect(request);
+            pages.keptLogs(method, requestContext);
+            return;
+        }
         if (path.equals(NodeFault.PATH)) {
             chaos.orElseThrow(ApiException::noSuchPath).handle(method, requestContext);
             return;

@@ -4,12 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.HealthMetrics;
 import dev.troupe.httpserver.MetricsAnswer;
+import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
+import dev.troupe.kubeletapi.LogSearches;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.kubeletapi.NodeUris;
 import dev.troupe.kubeletapi.UsageSummary;
+import dev.troupe.kubeletapi.stream.PodStreams;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.NodeAccess;
+import io.vertx.core.http.HttpMethod;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +72,17 @@ final class KubeletPages {
             case "metrics/resource" -> local.usage().thenApply(usage -> Answer.text(OK, ResourceMetricsText.of(usage)));
             default -> null;
         };
+    }
+
+    /** Serves {@link NodePaths#LOGS}. */
+    void keptLogs(HttpMethod method, RequestContext requestContext) {
+        requestContext.request().resume();
+        Query query = requestContext.query();
+        if (method == HttpMethod.DELETE) {
+            requestContext.send(local.eraseLogs(LogSearches.scope(query)).thenApply(erased -> Answer.text(OK, erased.toString())));
+        } else {
+            PodStreams.send(local.searchLogs(LogSearches.read(query)), requestContext);
+        }
     }
 
     private CompletionStage<Answer> summary(boolean whole) {

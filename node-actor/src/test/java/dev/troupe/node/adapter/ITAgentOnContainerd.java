@@ -12,6 +12,8 @@ import dev.troupe.node.AgentAccess;
 import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
+import dev.troupe.node.archive.ArchiveSettings;
+import dev.troupe.node.archive.LogArchive;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PodAssignments;
@@ -178,7 +180,7 @@ class ITAgentOnContainerd {
     }
 
     private String log(String name, boolean previous) throws Exception {
-        NodeAccess access = new AgentAccess(settings, runtime, cluster, new UsageMeter(settings, runtime));
+        NodeAccess access = new AgentAccess(settings, runtime, cluster, new UsageMeter(settings, runtime), new LogArchive(settings.name(), settings.paths(), new ArchiveSettings(0, Duration.ZERO, 1, 1, settings.storage())));
         Flow.Publisher<ByteBuffer> publisher = access.logs(
                         new NodeAccess.LogRequest(key(name), "", false, previous, false, null, null, null))
                 .toCompletableFuture()

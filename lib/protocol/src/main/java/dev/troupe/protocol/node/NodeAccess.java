@@ -64,6 +64,16 @@ public interface NodeAccess {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
+    /** The lines that a search finds, in order of time, as {@code LogSearches} describes them. Serves one subscriber. */
+    default CompletionStage<Flow.Publisher<ByteBuffer>> searchLogs(LogSearch search) {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
+    /** Erases the kept logs of some pods, and returns the number of these pods. */
+    default CompletionStage<Integer> eraseLogs(LogSearch.Scope scope) {
+        return CompletableFuture.failedFuture(ApiException.noSuchPath());
+    }
+
     /** A file or a folder with logs. */
     sealed interface LogEntry {
         record File(Path path) implements LogEntry {}

@@ -10,6 +10,9 @@ public final class NodePaths {
 
     /** Where a restored cluster posts its {@code ?revision=NUMBER} to the control nodes that it has replaced. */
     public static final String SUCCESSOR = "/troupe/successor";
+    /** GET searches the logs of present and removed pods, DELETE erases the kept ones. */
+    public static final String LOGS = "/troupe/logs";
+
     /** GET shows the log levels, PUT takes {@code LEVEL} or {@code LOGGER=LEVEL}. */
     public static final String LOG_LEVEL = "/debug/flags/log-level";
 

@@ -28,7 +28,7 @@ public record DiskThresholds(Least nodeBytes, Least nodeInodes, Least imageBytes
         }
 
         /** The amount, for a resource of this size. */
-        long of(long all) {
+        public long of(long all) {
             return (long) least(all);
         }
 
