@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node whose streams and logs the test provides. */
@@ -23,6 +25,23 @@ public final class FakeNodes implements NodeAccess {
     public volatile @Nullable LogRequest lastLog;
 
     public volatile @Nullable NodeUsage usage;
+
+    public volatile @Nullable Supplier<Flow.Publisher<ByteBuffer>> found;
+    public volatile @Nullable LogSearch lastSearch;
+    public volatile LogSearch.@Nullable Scope lastErased;
+
+    @Override
+    public CompletionStage<Flow.Publisher<ByteBuffer>> searchLogs(LogSearch search) {
+        lastSearch = search;
+        Supplier<Flow.Publisher<ByteBuffer>> lines = found;
+        return lines == null ? NodeAccess.super.searchLogs(search) : CompletableFuture.completedFuture(lines.get());
+    }
+
+    @Override
+    public CompletionStage<Integer> eraseLogs(LogSearch.Scope scope) {
+        lastErased = scope;
+        return CompletableFuture.completedFuture(1);
+    }
 
     /** One line that names the pod. */
     @Override

@@ -57,11 +57,21 @@ final class ArchiveFiles {
         return root().resolve(pod.uid);
     }
 
+    /** Creates the directory if it is missing. Somebody may have deleted it to make room. */
+    void create() throws IOException {
+        Path waiting = LogHandover.waiting(paths.logs());
+        if (!Files.isDirectory(waiting)) {
+            Files.createDirectories(root());
+            Files.setPosixFilePermissions(root(), PosixFilePermissions.fromString("rwx------"));
+            Files.createDirectories(waiting);
+            pods.values().stream().filter(pod -> !Files.isDirectory(directory(pod))).forEach(KeptPod::lostFiles);
+        }
+    }
+
     /** Reads the index, and deletes what a crash has left half written. */
     void load() throws IOException {
         Path waiting = LogHandover.waiting(paths.logs());
-        Files.createDirectories(waiting);
-        Files.setPosixFilePermissions(root(), PosixFilePermissions.fromString("rwx------"));
+        create();
         for (Path file : list(waiting)) {
             if (!WAITING.matcher(file.getFileName().toString()).matches()) {
                 Files.deleteIfExists(file);

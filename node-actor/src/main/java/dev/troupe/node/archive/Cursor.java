@@ -4,15 +4,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.troupe.kubeletapi.LogSearches;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The matching lines of one instance. It treats the bytes as Latin-1 text, because {@link String#indexOf} is the fastest
- * search that the JDK has, and looks closer only at the lines that match.
- */
+/** The wanted lines of one instance. Until a line is complete, its bytes are treated as Latin-1 text. */
 final class Cursor implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 << 10;
 
@@ -20,8 +15,7 @@ final class Cursor implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 256 << 10;
 
     private final InstanceLog log;
-    private final Optional<Predicate<String>> expression;
-    private final String wanted;
+    private final LineFilter filter;
     private final String labels;
     private final boolean follows;
     private final Runnable pulse;
@@ -33,21 +27,18 @@ final class Cursor implements AutoCloseable {
     private byte[] buffer = new byte[0];
     private String text = "";
     private int position;
-    private int hit;
+    private int[] findings;
     private boolean started;
     private boolean ended;
     private long time;
     private @Nullable String line;
 
-    /** @param text what a line must contain */
-    record Filter(String text, Optional<Predicate<String>> expression) {}
-
     /** @param pulse is called regularly while lines are read */
-    Cursor(InstanceLog log, Filter filter, String node, boolean follows, Runnable pulse) {
+    Cursor(InstanceLog log, LineFilter filter, String node, boolean follows, Runnable pulse) {
         this.follows = follows;
         this.log = log;
-        this.expression = filter.expression();
-        this.wanted = new String(filter.text().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        this.filter = filter;
+        this.findings = filter.noFindings();
         this.labels = "\",\"pod\":\"" + quoted(log.pod.name) + "\",\"container\":\"" + quoted(log.instance.container())
                 + "\",\"node\":\"" + quoted(node) + "\",\"line\":\"";
         this.pulse = pulse;
@@ -87,6 +78,9 @@ final class Cursor implements AutoCloseable {
     private boolean findLine() throws IOException {
         line = null;
         while (line == null && !ended) {
+            if (begun[0].isEmpty() && begun[1].isEmpty()) {
+                position = text.lastIndexOf('\n', filter.next(buffer, position, text.length(), findings) - 1) + 1;
+            }
             int end = text.indexOf('\n', position);
             if (end >= 0) {
                 look(position, end);
@@ -108,9 +102,6 @@ final class Cursor implements AutoCloseable {
         int stream = text.charAt(space + 4) == 'e' ? 1 : 0;
         boolean whole = text.charAt(tag) != 'P';
         StringBuilder beginning = begun[stream];
-        if (whole && beginning.isEmpty() && !mayMatch(start, end)) {
-            return;
-        }
         int content = text.indexOf(' ', tag, end) + 1;
         String part = content == 0 ? "" : text.substring(content, end);
         if (beginning.isEmpty()) {
@@ -123,23 +114,15 @@ final class Cursor implements AutoCloseable {
         }
     }
 
-    private boolean mayMatch(int start, int end) {
-        if (hit < start) {
-            int found = text.indexOf(wanted, start);
-            hit = found < 0 ? Integer.MAX_VALUE : found;
-        }
-        return hit < end;
-    }
-
     private void offerBegun(int stream) {
         offer(begunAt[stream], begun[stream].toString());
         begun[stream] = new StringBuilder(0);
     }
 
     private void offer(long at, String bytes) {
-        if (at >= log.since() && at <= log.until && bytes.contains(wanted)) {
+        if (at >= log.since() && at <= log.until) {
             String decoded = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-            if (expression.isEmpty() || expression.get().test(decoded)) {
+            if (filter.wants(decoded)) {
                 line = decoded;
                 time = at;
             }
@@ -179,7 +162,7 @@ final class Cursor implements AutoCloseable {
         }
         text = new String(buffer, 0, rest + read, StandardCharsets.ISO_8859_1);
         position = 0;
-        hit = -1;
+        findings = filter.noFindings();
         if (LogTimes.parse(text, 0, Math.max(0, text.indexOf(' '))) - LogTimes.DISORDER > log.until) {
             close();
         }

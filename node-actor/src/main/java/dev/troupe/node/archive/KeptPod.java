@@ -178,6 +178,11 @@ final class KeptPod {
         changed = true;
     }
 
+    synchronized void lostFiles() {
+        segments.clear();
+        changed = true;
+    }
+
     synchronized void dropped(long from, long until) {
         droppedFrom = Math.min(droppedFrom, from);
         droppedUntil = Math.max(droppedUntil, until);

@@ -3,7 +3,6 @@ package dev.troupe.node.archive;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.kubeletapi.LogSearches;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
 import dev.troupe.node.plan.config.PodPaths;
@@ -28,7 +27,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +81,7 @@ public final class LogArchive implements AutoCloseable {
             subscription = feed.follow(FeedFilter.of(Resources.PODS).onNode(node), change -> see(change, begun.now()));
             running = begun;
         }
+        files.create();
     }
 
     private void see(Change change, long now) {
@@ -134,7 +133,7 @@ public final class LogArchive implements AutoCloseable {
      */
     public Flow.Publisher<ByteBuffer> search(LogSearch search) {
         Running started = running();
-        Optional<Predicate<String>> expression = LogSearches.expression(search);
+        LineFilter filter = new LineFilter(search);
         return subscriber -> {
             SubmissionPublisher<ByteBuffer> chunks = new SubmissionPublisher<>(Thread::startVirtualThread, 2);
             chunks.subscribe(subscriber);
@@ -143,7 +142,7 @@ public final class LogArchive implements AutoCloseable {
                 return;
             }
             Thread.ofPlatform().name("log-search").daemon().start(() -> {
-                try (NodeSearch run = new NodeSearch(node, files, search, expression, new SearchOutput(chunks))) {
+                try (NodeSearch run = new NodeSearch(node, files, search, filter, new SearchOutput(chunks))) {
                     run.run(started::now);
                     chunks.close();
                 } catch (CancellationException | InterruptedException gone) {

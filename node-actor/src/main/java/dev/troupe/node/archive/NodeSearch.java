@@ -17,7 +17,6 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /** One search: merges the lines of all selected instances in order of time, in the format of {@link LogSearches}. */
 final class NodeSearch implements AutoCloseable {
@@ -31,7 +30,7 @@ final class NodeSearch implements AutoCloseable {
     private final String node;
     private final ArchiveFiles files;
     private final LogSearch search;
-    private final Optional<Predicate<String>> expression;
+    private final LineFilter filter;
     private final SearchOutput out;
     private final Map<String, Cursor> cursors = new HashMap<>();
     private final Set<String> noticed = new HashSet<>();
@@ -40,12 +39,12 @@ final class NodeSearch implements AutoCloseable {
             String node,
             ArchiveFiles files,
             LogSearch search,
-            Optional<Predicate<String>> expression,
+            LineFilter filter,
             SearchOutput out) {
         this.node = node;
         this.files = files;
         this.search = search;
-        this.expression = expression;
+        this.filter = filter;
         this.out = out;
     }
 
@@ -155,7 +154,7 @@ final class NodeSearch implements AutoCloseable {
                     pod.uid + '_' + instance,
                     _ -> new Cursor(
                             new InstanceLog(files, pod, instance, since, until, text -> out.line(LogSearches.notice(text))),
-                            new Cursor.Filter(search.regex() ? "" : search.grep(), expression),
+                            filter,
                             node,
                             search.follow() && until == search.until(),
                             out::pulse));
