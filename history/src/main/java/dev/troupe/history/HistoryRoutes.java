@@ -68,7 +68,8 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
         routes.put("delete logs", logs::erase);
         return new Served(
                 new HistoryHandler(parts, routes),
-                new PastApi(parts, catalogs(server), server.verbs(), server.watches(), new PastLog(parts, server.logs())));
+                new PastApi(
+                        parts, catalogs(server), server.verbs(), server.watches(), new PastLog(parts, server.logs())));
     }
 
     private static Catalogs catalogs(HistoryApi.ServerParts server) {

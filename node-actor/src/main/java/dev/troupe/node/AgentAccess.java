@@ -53,7 +53,12 @@ public final class AgentAccess implements NodeAccess {
     private final UsageMeter meter;
     private final LogArchive archive;
 
-    public AgentAccess(NodeAgentSettings settings, ContainerRuntime runtime, ChangeFeed feed, UsageMeter meter, LogArchive archive) {
+    public AgentAccess(
+            NodeAgentSettings settings,
+            ContainerRuntime runtime,
+            ChangeFeed feed,
+            UsageMeter meter,
+            LogArchive archive) {
         this.archive = archive;
         this.settings = settings;
         this.runtime = runtime;

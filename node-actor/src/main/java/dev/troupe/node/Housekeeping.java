@@ -179,7 +179,9 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     /** Kept logs go before images and pods. Their archive deletes them within seconds, so one more look is enough. */
     private boolean waitsForKeptLogs(boolean isShort) {
-        boolean waits = isShort && !wasShort && LogHandover.holdsLogs(parts.settings().paths().logs());
+        boolean waits = isShort
+                && !wasShort
+                && LogHandover.holdsLogs(parts.settings().paths().logs());
         wasShort = isShort;
         return waits;
     }

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.SystemPriorities;
 import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.testkit.PodBuilder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -120,6 +122,19 @@ class HousekeepingTest {
         assertThat(told("EvictionThresholdMet")).isTrue();
         harness.passTimeUntil(
                 Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
+    }
+
+    @Test
+    void givesKeptLogsOneLookToMakeRoom() throws Exception {
+        Files.createFile(Files.createDirectories(LogHandover.waiting(folder.resolve("logs")))
+                .resolve("u_c_0_1"));
+        pull(1, 9);
+
+        harness.clock.advance(LOOK);
+        harness.settle();
+        assertThat(told("EvictionThresholdMet")).isFalse();
+
+        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> told("EvictionThresholdMet"));
     }
 
     @Test

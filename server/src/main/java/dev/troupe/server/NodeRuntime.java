@@ -121,7 +121,11 @@ final class NodeRuntime {
         this.imageVolumes = imageVolumes;
         this.sharing = sharing;
         this.meter = new UsageMeter(settings, runtime, runtimePid);
-        this.logs = new LogArchive(settings.name(), settings.paths(), ArchiveSettings.of(config.getConfig("troupe.node"), config.getDuration("troupe.persistence.history.retention")));
+        this.logs = new LogArchive(
+                settings.name(),
+                settings.paths(),
+                ArchiveSettings.of(
+                        config.getConfig("troupe.node"), config.getDuration("troupe.persistence.history.retention")));
         this.statics = new StaticPods(
                 settings.name(), settings.staticPodPath(), settings.paths().state());
         this.damage = new NodeDamage(ChaosSettings.from(config), node.address(), new CrashHold(node.run()), runtime);

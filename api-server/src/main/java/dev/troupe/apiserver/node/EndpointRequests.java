@@ -47,7 +47,8 @@ final class EndpointRequests {
                 .setHost(target.host())
                 .setPort(target.port())
                 .setSsl(true);
-        RequestOptions request = new RequestOptions().setMethod(method)
+        RequestOptions request = new RequestOptions()
+                .setMethod(method)
                 .setHost(Authority.bracketed(target.host()))
                 .setPort(target.port())
                 .setURI(target.uri())

@@ -99,9 +99,12 @@ public record PastPath(String moment, String rest) {
     /** @throws ApiException 405 for a write, and for what needs a running container */
     public void requireReading(RequestInfo info) {
         String shown = "this is the cluster at revision " + revision();
-        if (info.mayLast() && !isLog(info) && !info.subresource().isEmpty() && !info.verb().equals("watch")) {
-            throw ApiException.methodNotAllowed(shown + ": the past has only objects and logs, and " + info.resource() + '/'
-                    + info.subresource() + " needs the running cluster");
+        if (info.mayLast()
+                && !isLog(info)
+                && !info.subresource().isEmpty()
+                && !info.verb().equals("watch")) {
+            throw ApiException.methodNotAllowed(shown + ": the past has only objects and logs, and " + info.resource()
+                    + '/' + info.subresource() + " needs the running cluster");
         }
         if (!READING.contains(info.verb())) {
             throw ApiException.methodNotAllowed(shown + ", and the past is read-only");

@@ -37,7 +37,9 @@ public final class HistoryPaths {
      * these requests is authorized by itself.
      */
     static RequestInfo authorizedAs(RequestInfo info) {
-        if (!info.resourceRequest() && info.verb().equals("delete") && info.path().equals(PREFIX + "logs")) {
+        if (!info.resourceRequest()
+                && info.verb().equals("delete")
+                && info.path().equals(PREFIX + "logs")) {
             // The route asks for the right to delete pods/log.
             return new RequestInfo(false, "get", info.path(), "", "", "", "", "", "");
         }

@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
 /** {@code troupe logs}. */
 @Command(
         name = "logs",
-        description = "Prints the logs of all pods that a workload has had, also of those that are gone, in order of time."
-                + " Exits with 1 if a node is missing.",
+        description =
+                "Prints the logs of all pods that a workload has had, also of those that are gone, in order of time."
+                        + " Exits with 1 if a node is missing.",
         footer = Moment.HELP)
 public final class LogsCommand implements Callable<Integer> {
     @Mixin

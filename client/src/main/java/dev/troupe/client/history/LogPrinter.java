@@ -60,7 +60,12 @@ public record LogPrinter(String format, PrintStream out, PrintStream err) {
     private String text(JsonNode line) {
         return format.equals("raw")
                 ? Json.text(line, "line")
-                : Json.text(line, "time") + ' ' + Json.text(line, "pod") + '/' + Json.text(line, "container") + ' '
+                : Json.text(line, "time")
+                        + ' '
+                        + Json.text(line, "pod")
+                        + '/'
+                        + Json.text(line, "container")
+                        + ' '
                         + Json.text(line, "line");
     }
 

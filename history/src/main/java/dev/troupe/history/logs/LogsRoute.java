@@ -63,7 +63,9 @@ public final class LogsRoute implements HistoryRoute {
             try (LogMerge merge = new LogMerge(nodes::search, search, new Response(out))) {
                 merge.run(this::nodeNames, parts.clock());
             } catch (RuntimeException e) {
-                LineResponse.line(out, Json.object().set("error", requestContext.refusal(e).toStatus()));
+                LineResponse.line(
+                        out,
+                        Json.object().set("error", requestContext.refusal(e).toStatus()));
             } finally {
                 share.close();
             }
@@ -108,7 +110,8 @@ public final class LogsRoute implements HistoryRoute {
         return LogSearch.nanos(
                 switch (parts.moment(query, name)) {
                     case PointInTime.Time(Instant time) -> time;
-                    case PointInTime.Revision revision -> parts.history().timeOf(parts.history().revisionAt(revision));
+                    case PointInTime.Revision revision ->
+                        parts.history().timeOf(parts.history().revisionAt(revision));
                 });
     }
 
@@ -117,7 +120,8 @@ public final class LogsRoute implements HistoryRoute {
         String object = name(query, "object");
         String pod = "";
         if (!object.isEmpty()) {
-            ResourceKey key = ResourceArgument.parse(object, namespace, parts.kinds()).getFirst();
+            ResourceKey key =
+                    ResourceArgument.parse(object, namespace, parts.kinds()).getFirst();
             if (!WITH_LOGS.contains(key.resource())) {
                 throw ApiException.badRequest("object: must be a pod or a workload, not one of the " + key.resource());
             }

@@ -8,20 +8,20 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.validation.pod.MirrorPodRules;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.history.query.HistoryParts;
+import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.kubeletapi.LogSearches;
 import dev.troupe.kubeletapi.stream.LogRequests;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.pod.ContainerChoice;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
-import dev.troupe.httpserver.EventLoop;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,8 +77,10 @@ public record PastLog(HistoryParts parts, LogTails nodes) {
                 .orElseGet(ContainerStatus::new);
         ContainerState state = Objects.requireNonNullElseGet(status.getState(), ContainerState::new);
         boolean started = state.getRunning() != null || state.getTerminated() != null;
-        boolean ranBefore = status.getLastState() != null && status.getLastState().getTerminated() != null;
-        String named = "container \"" + container + "\" in pod \"" + pod.getMetadata().getName() + '"';
+        boolean ranBefore =
+                status.getLastState() != null && status.getLastState().getTerminated() != null;
+        String named =
+                "container \"" + container + "\" in pod \"" + pod.getMetadata().getName() + '"';
         if (!ranBefore && (previous || !started)) {
             throw ApiException.badRequest(
                     previous ? "previous terminated " + named + " not found" : named + " is waiting to start");

@@ -51,7 +51,8 @@ public final class PastApi {
     private final TablePrinters printers = new TablePrinters();
     private final HistoryLimits limits;
 
-    public PastApi(HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastLog logs) {
+    public PastApi(
+            HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastLog logs) {
         this.logs = logs;
         this.parts = parts;
         this.catalogs = catalogs;
@@ -99,7 +100,11 @@ public final class PastApi {
                     if (PastPath.isLog(info)) {
                         ResourceKey pod = request.apply(resource).key();
                         reader.authorize(info, Resources.PODS);
-                        logs.serve(new PastFeed(reader).find(pod).orElseThrow(() -> ApiException.notFound(pod)), time.orElseGet(catalog::written), requestContext, caller);
+                        logs.serve(
+                                new PastFeed(reader).find(pod).orElseThrow(() -> ApiException.notFound(pod)),
+                                time.orElseGet(catalog::written),
+                                requestContext,
+                                caller);
                         return;
                     }
                     Verb verb = verbs(reader, time.orElseGet(catalog::written)).find(info, resource);

@@ -72,7 +72,11 @@ final class LogMergeTest {
 
         assertThat(merged(
                         "tail=1&follow=true&until=9000000000",
-                        Map.of("a", line(1, "one") + mark + line(7, "seven"), "b", line(2, "two") + mark + line(6, "six"))))
+                        Map.of(
+                                "a",
+                                line(1, "one") + mark + line(7, "seven"),
+                                "b",
+                                line(2, "two") + mark + line(6, "six"))))
                 .containsExactly("two", "six", "seven");
     }
 }

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Test;
 
 /** What the routes ask of a node, and for whom. */
 final class LogsRouteTest {
-    private static final String POD = "{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'past','name':'p','uid':'u'},"
-            + "'spec':{'nodeName':'here','containers':[{'name':'c'}]},"
-            + "'status':{'containerStatuses':[{'name':'c','restartCount':3,%s}]}}";
+    private static final String POD =
+            "{'apiVersion':'v1','kind':'Pod','metadata':{'namespace':'past','name':'p','uid':'u'},"
+                    + "'spec':{'nodeName':'here','containers':[{'name':'c'}]},"
+                    + "'status':{'containerStatuses':[{'name':'c','restartCount':3,%s}]}}";
     private static final String CRASHED = "'lastState':{'terminated':{'exitCode':1}}";
 
     private static ServerFixture server;
@@ -72,7 +73,8 @@ final class LogsRouteTest {
 
     @Test
     void needsTheRightsOfPodLogsAndLimitsThemToThePresentNamespace() throws Exception {
-        String uid = server.cluster.create(ServerFixture.namespace("shop")).header().uid();
+        String uid =
+                server.cluster.create(ServerFixture.namespace("shop")).header().uid();
         String logs = "/troupe/logs?namespace=shop&object=";
         assertThat(asBob("GET", logs + "pod/p")).isEqualTo(403);
 
@@ -107,7 +109,9 @@ final class LogsRouteTest {
                 "since=1h&until=2h",
                 "regex=true&grep=(",
                 "grep=" + "x".repeat(1025))) {
-            assertThat(server.get("/troupe/logs?" + query).statusCode()).as(query).isEqualTo(400);
+            assertThat(server.get("/troupe/logs?" + query).statusCode())
+                    .as(query)
+                    .isEqualTo(400);
         }
         assertThat(server.delete("/troupe/logs?since=1h").statusCode()).isEqualTo(400);
     }
@@ -115,10 +119,12 @@ final class LogsRouteTest {
     @Test
     void readsThePastInstanceUpToTheMoment() throws Exception {
         ObjectNode pod = json(POD.formatted("'state':{'running':{}}," + CRASHED));
-        server.history.states.put(5L, List.of(StoredObject.of(Builders.key(pod), pod).at(4)));
+        server.history.states.put(
+                5L, List.of(StoredObject.of(Builders.key(pod), pod).at(4)));
         String log = "/troupe/at/5@2026-11-25T15:00:00Z/api/v1/namespaces/past/pods/p/log";
 
-        assertThat(server.get(log + "?previous=true&timestamps=true&tailLines=7&follow=true").body())
+        assertThat(server.get(log + "?previous=true&timestamps=true&tailLines=7&follow=true")
+                        .body())
                 .isEqualTo("1970-01-01T00:00:01.000000000Z one\n");
         long moment = LogSearch.nanos(Instant.parse("2026-11-25T15:00:00Z"));
         assertThat(asked())
@@ -132,7 +138,8 @@ final class LogsRouteTest {
 
     @Test
     void takesTheLastRunOfAContainerThatWaits() {
-        assertThat(PastLog.attempt(pod("'state':{'waiting':{}}," + CRASHED), "c", true)).isEqualTo(3);
+        assertThat(PastLog.attempt(pod("'state':{'waiting':{}}," + CRASHED), "c", true))
+                .isEqualTo(3);
         assertThatThrownBy(() -> PastLog.attempt(pod("'state':{'waiting':{}}"), "c", false))
                 .hasMessageContaining("is waiting to start");
         assertThatThrownBy(() -> PastLog.attempt(pod("'state':{'running':{}}"), "c", true))

@@ -50,17 +50,22 @@ class ITKeptLogs {
             Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
             CommandLineOfTroupe troupe = new CommandLineOfTroupe(cluster.directory());
             kubectl.apply(WEB);
-            eventually(() -> assertThat(troupe.run("logs", "ds/web", "--grep", "tick 20").lines()).hasSizeGreaterThan(1));
-            String pod = kubectl.run("get", "pods", "--field-selector=spec.nodeName=node-2", "-o", "name").strip();
+            eventually(() -> assertThat(
+                            troupe.run("logs", "ds/web", "--grep", "tick 20").lines())
+                    .hasSizeGreaterThan(1));
+            String pod = kubectl.run("get", "pods", "--field-selector=spec.nodeName=node-2", "-o", "name")
+                    .strip();
             String then = Instant.now().toString();
 
             replacesPodsWhileFollowing(kubectl, cluster);
-            List<String> lines = troupe.run("logs", "ds/web", "--since", "1h").lines().toList();
+            List<String> lines =
+                    troupe.run("logs", "ds/web", "--since", "1h").lines().toList();
             assertThat(lines.stream().map(line -> line.split(" ", 2)[0])).isSorted();
             assertThat(lines).filteredOn(line -> line.contains("timeout of")).hasSize(4);
             String past = past(cluster, then, "logs", pod, "--timestamps");
             assertThat(past).contains("timeout of " + pod.substring("pod/".length()));
-            assertThat(Instant.parse(past.lines().toList().getLast().split(" ", 2)[0])).isBefore(Instant.parse(then));
+            assertThat(Instant.parse(past.lines().toList().getLast().split(" ", 2)[0]))
+                    .isBefore(Instant.parse(then));
 
             dropsOnlyTheLinesOfANoisyPod(kubectl, troupe);
             keepsNothingAfterAnOptOut(kubectl, troupe, cluster);
@@ -90,21 +95,27 @@ class ITKeptLogs {
 
     private static void dropsOnlyTheLinesOfANoisyPod(Kubectl kubectl, CommandLineOfTroupe troupe) {
         runOnWorker(kubectl, "default", "noisy", NOISE);
-        String neighbour = kubectl.run("get", "pods", "--field-selector=spec.nodeName=node-2", "-o", "name").strip();
+        String neighbour = kubectl.run("get", "pods", "--field-selector=spec.nodeName=node-2", "-o", "name")
+                .strip();
         eventually(() -> {
             CommandLineOfTroupe.Said noisy = troupe.attempt("logs", "noisy", "--tail=1", "-o", "raw");
             assertThat(noisy.out()).isEqualTo("last words\n");
             assertThat(noisy.err()).contains("Lines of pod noisy between");
         });
-        List<String> ticks = troupe.run("logs", neighbour, "--grep=tick", "-o", "raw").lines().toList();
+        List<String> ticks = troupe.run("logs", neighbour, "--grep=tick", "-o", "raw")
+                .lines()
+                .toList();
         assertThat(ticks).last().isEqualTo("tick " + ticks.size());
         assertThat(kubectl.run("get", "events", "-A")).doesNotContain("NodeNotReady", "Evicted");
     }
 
-    private static void keepsNothingAfterAnOptOut(Kubectl kubectl, CommandLineOfTroupe troupe, ClusterUnderTest cluster) {
+    private static void keepsNothingAfterAnOptOut(
+            Kubectl kubectl, CommandLineOfTroupe troupe, ClusterUnderTest cluster) {
         kubectl.run("create", "namespace", "private");
         kubectl.run("annotate", "namespace", "private", "troupe.dev/keep-logs=false");
-        eventually(() -> assertThat(cluster.api().get("/api/v1/namespaces/private/serviceaccounts/default").code())
+        eventually(() -> assertThat(cluster.api()
+                        .get("/api/v1/namespaces/private/serviceaccounts/default")
+                        .code())
                 .isEqualTo(200));
         runOnWorker(kubectl, "private", "secret", "echo password");
         eventually(() -> assertThat(troupe.run("logs", "-n", "private")).isEmpty());
@@ -120,16 +131,18 @@ class ITKeptLogs {
     }
 
     private static String past(ClusterUnderTest cluster, String moment, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(moment, "--", KubectlProgram.matching().toString()));
+        List<String> command =
+                new ArrayList<>(List.of(moment, "--", KubectlProgram.matching().toString()));
         command.addAll(List.of(arguments));
-        try (BufferedReader output = start(cluster, "at", command.toArray(String[]::new)).inputReader()) {
+        try (BufferedReader output =
+                start(cluster, "at", command.toArray(String[]::new)).inputReader()) {
             return output.readAllAsString();
         }
     }
 
     private static Process start(ClusterUnderTest cluster, String name, String... arguments) throws Exception {
-        List<String> command =
-                new ArrayList<>(List.of(System.getProperty("troupe.home") + "/troupe", name, "--dir=" + cluster.directory()));
+        List<String> command = new ArrayList<>(
+                List.of(System.getProperty("troupe.home") + "/troupe", name, "--dir=" + cluster.directory()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("TROUPE_BUILD", "no");
@@ -137,6 +150,8 @@ class ITKeptLogs {
     }
 
     private static void eventually(ThrowingRunnable check) {
-        await().atMost(Duration.ofMinutes(4)).pollInterval(Duration.ofSeconds(1)).untilAsserted(check);
+        await().atMost(Duration.ofMinutes(4))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(check);
     }
 }

@@ -64,7 +64,9 @@ final class ArchiveFiles {
             Files.createDirectories(root());
             Files.setPosixFilePermissions(root(), PosixFilePermissions.fromString("rwx------"));
             Files.createDirectories(waiting);
-            pods.values().stream().filter(pod -> !Files.isDirectory(directory(pod))).forEach(KeptPod::lostFiles);
+            pods.values().stream()
+                    .filter(pod -> !Files.isDirectory(directory(pod)))
+                    .forEach(KeptPod::lostFiles);
         }
     }
 
@@ -135,7 +137,9 @@ final class ArchiveFiles {
                 if (name.matches() && Files.isRegularFile(file)) {
                     int attempt = Integer.parseInt(name.group(1));
                     found.add(new Plain(
-                            pod.uid, new Segment.Instance(container.getFileName().toString(), attempt), file));
+                            pod.uid,
+                            new Segment.Instance(container.getFileName().toString(), attempt),
+                            file));
                 }
             }
         }
@@ -175,7 +179,8 @@ final class ArchiveFiles {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(prefix) && !Files.isSymbolicLink(file)).toList();
+            return files.filter(file -> file.getFileName().toString().startsWith(prefix) && !Files.isSymbolicLink(file))
+                    .toList();
         } catch (NoSuchFileException gone) {
             return List.of();
         }

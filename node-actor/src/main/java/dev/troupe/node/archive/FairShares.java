@@ -68,6 +68,8 @@ final class FairShares<T> {
 
     /** The time of the piece that would go next. */
     private void findOldest() {
-        oldest = !groups.isEmpty() ? groups.element().oldest : pieces.isEmpty() ? 0 : pieces.getLast().time();
+        oldest = !groups.isEmpty()
+                ? groups.element().oldest
+                : pieces.isEmpty() ? 0 : pieces.getLast().time();
     }
 }

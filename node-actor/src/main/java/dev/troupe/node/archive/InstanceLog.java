@@ -40,7 +40,13 @@ final class InstanceLog implements AutoCloseable {
 
     private record Part(Path path, boolean compressed) {}
 
-    InstanceLog(ArchiveFiles files, KeptPod pod, Segment.Instance instance, long since, long until, Consumer<String> notices) {
+    InstanceLog(
+            ArchiveFiles files,
+            KeptPod pod,
+            Segment.Instance instance,
+            long since,
+            long until,
+            Consumer<String> notices) {
         this.notices = notices;
         this.files = files;
         this.pod = pod;
@@ -84,7 +90,10 @@ final class InstanceLog implements AutoCloseable {
         }
         for (Segment segment : pod.segments) {
             if (segment.instance().equals(instance) && segment.first() > current && segment.last() >= since) {
-                add(segment.first(), segment.last(), new Part(files.directory(pod).resolve(segment.name()), true));
+                add(
+                        segment.first(),
+                        segment.last(),
+                        new Part(files.directory(pod).resolve(segment.name()), true));
             }
         }
     }

@@ -172,9 +172,8 @@ final class Keeper {
         // After a crash, a file may be compressed a second time.
         Segment written = new Segment(segment.instance(), segment.first(), segment.last(), Files.size(target));
         pod.segments.add(written);
-        pod.segments.removeIf(other -> other.first() == written.first()
-                && other.name().equals(written.name())
-                && !other.equals(written));
+        pod.segments.removeIf(other ->
+                other.first() == written.first() && other.name().equals(written.name()) && !other.equals(written));
     }
 
     private static final class FastGzip extends GZIPOutputStream {

@@ -121,7 +121,9 @@ final class KeptPod {
             String hash = '-' + pod.labels().getOrDefault("pod-template-hash", "?");
             Matcher scheduled = SCHEDULED.matcher(owner.name());
             if (resource.equals(Resources.REPLICA_SETS) && owner.name().endsWith(hash)) {
-                all.add(Resources.DEPLOYMENTS + '/' + owner.name().substring(0, owner.name().length() - hash.length()));
+                all.add(Resources.DEPLOYMENTS
+                        + '/'
+                        + owner.name().substring(0, owner.name().length() - hash.length()));
             } else if (resource.equals(Resources.JOBS) && scheduled.matches()) {
                 all.add(Resources.CRON_JOBS + '/' + scheduled.group(1));
             }
@@ -139,7 +141,8 @@ final class KeptPod {
             namespaceUid = object.header().uid();
             changed = true;
         }
-        boolean refuses = object.metadata().annotation(LogSearch.KEEP_ANNOTATION).equals("false");
+        boolean refuses =
+                object.metadata().annotation(LogSearch.KEEP_ANNOTATION).equals("false");
         if (namespaceUid.equals(object.header().uid()) && refuses != optedOut) {
             optedOut = refuses;
             changed = true;
@@ -193,8 +196,9 @@ final class KeptPod {
     synchronized Optional<String> loss(long since, long until) {
         return droppedFrom > until || droppedUntil < since || droppedUntil <= erased
                 ? Optional.empty()
-                : Optional.of("Lines of pod " + name + " between " + second(droppedFrom) + " and " + second(droppedUntil)
-                        + " were dropped: it logged too fast, or its node had no room for them.");
+                : Optional.of(
+                        "Lines of pod " + name + " between " + second(droppedFrom) + " and " + second(droppedUntil)
+                                + " were dropped: it logged too fast, or its node had no room for them.");
     }
 
     private static Instant second(long nanos) {

@@ -33,7 +33,7 @@ final class LogTimes {
         }
         try {
             long seconds = LocalDate.of(digits(text, from, 4), digits(text, from + 5, 2), digits(text, from + 8, 2))
-                            .toEpochDay()
+                                    .toEpochDay()
                             * 86_400
                     + digits(text, from + 11, 2) * 3600L
                     + digits(text, from + 14, 2) * 60L

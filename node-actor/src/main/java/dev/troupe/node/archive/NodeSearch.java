@@ -35,12 +35,7 @@ final class NodeSearch implements AutoCloseable {
     private final Map<String, Cursor> cursors = new HashMap<>();
     private final Set<String> noticed = new HashSet<>();
 
-    NodeSearch(
-            String node,
-            ArchiveFiles files,
-            LogSearch search,
-            LineFilter filter,
-            SearchOutput out) {
+    NodeSearch(String node, ArchiveFiles files, LogSearch search, LineFilter filter, SearchOutput out) {
         this.node = node;
         this.files = files;
         this.search = search;
@@ -153,7 +148,8 @@ final class NodeSearch implements AutoCloseable {
             cursors.computeIfAbsent(
                     pod.uid + '_' + instance,
                     _ -> new Cursor(
-                            new InstanceLog(files, pod, instance, since, until, text -> out.line(LogSearches.notice(text))),
+                            new InstanceLog(
+                                    files, pod, instance, since, until, text -> out.line(LogSearches.notice(text))),
                             filter,
                             node,
                             search.follow() && until == search.until(),

@@ -104,8 +104,8 @@ public final class LogHandover {
             return false;
         }
         try (Stream<Path> files = Files.walk(archive(logs), 2)) {
-            return files.anyMatch(
-                    file -> file.toString().endsWith(COMPRESSED) || waiting(logs).equals(file.getParent()));
+            return files.anyMatch(file ->
+                    file.toString().endsWith(COMPRESSED) || waiting(logs).equals(file.getParent()));
         } catch (IOException | UncheckedIOException beingDeleted) {
             return true;
         }

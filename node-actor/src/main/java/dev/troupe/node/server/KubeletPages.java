@@ -79,7 +79,8 @@ final class KubeletPages {
         requestContext.request().resume();
         Query query = requestContext.query();
         if (method == HttpMethod.DELETE) {
-            requestContext.send(local.eraseLogs(LogSearches.scope(query)).thenApply(erased -> Answer.text(OK, erased.toString())));
+            requestContext.send(
+                    local.eraseLogs(LogSearches.scope(query)).thenApply(erased -> Answer.text(OK, erased.toString())));
         } else {
             PodStreams.send(local.searchLogs(LogSearches.read(query)), requestContext);
         }

@@ -180,7 +180,15 @@ class ITAgentOnContainerd {
     }
 
     private String log(String name, boolean previous) throws Exception {
-        NodeAccess access = new AgentAccess(settings, runtime, cluster, new UsageMeter(settings, runtime), new LogArchive(settings.name(), settings.paths(), new ArchiveSettings(0, Duration.ZERO, 1, 1, settings.storage())));
+        NodeAccess access = new AgentAccess(
+                settings,
+                runtime,
+                cluster,
+                new UsageMeter(settings, runtime),
+                new LogArchive(
+                        settings.name(),
+                        settings.paths(),
+                        new ArchiveSettings(0, Duration.ZERO, 1, 1, settings.storage())));
         Flow.Publisher<ByteBuffer> publisher = access.logs(
                         new NodeAccess.LogRequest(key(name), "", false, previous, false, null, null, null))
                 .toCompletableFuture()

@@ -46,7 +46,8 @@ final class ArchiveFixture implements AutoCloseable {
     ArchiveFixture(Path directory, String settings) throws IOException {
         this.paths = new PodPaths(directory.resolve("pods"), Files.createDirectories(directory.resolve("logs")));
         this.settings = ArchiveSettings.of(
-                ConfigFactory.parseString(settings).withFallback(ConfigFactory.load().getConfig("troupe.node")),
+                ConfigFactory.parseString(settings)
+                        .withFallback(ConfigFactory.load().getConfig("troupe.node")),
                 Duration.ofDays(7));
         this.archive = opened();
     }
@@ -86,7 +87,8 @@ final class ArchiveFixture implements AutoCloseable {
     }
 
     Path directory(StoredObject pod) {
-        return paths.podLogs(pod.key().namespace(), pod.key().name(), pod.header().uid());
+        return paths.podLogs(
+                pod.key().namespace(), pod.key().name(), pod.header().uid());
     }
 
     /** Appends to a file such as {@code 0.log}. */
@@ -167,7 +169,9 @@ final class ArchiveFixture implements AutoCloseable {
 
     List<Path> compressed() throws IOException {
         try (Stream<Path> files = Files.walk(LogHandover.archive(paths.logs()))) {
-            return files.filter(file -> file.toString().endsWith(".gz")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".gz"))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -107,17 +107,21 @@ final class LogArchiveTest {
     void everyMatchOfAnExpressionContainsOneOfItsRequiredTexts() {
         assertThat(LineFilter.required("time(out|d) after [0-9]+|errors?")).containsExactly(" after ", "error");
         List<String> elements = List.of(
-                "a", "b", "ab", "|", "(", ")", "(?:", "(?i)", "?", "*", "+", "{0}", "{2}", "{", "[ab]", "[", "]", "\\", "\\Q", ".", "^");
+                "a", "b", "ab", "|", "(", ")", "(?:", "(?i)", "?", "*", "+", "{0}", "{2}", "{", "[ab]", "[", "]", "\\",
+                "\\Q", ".", "^");
         Random random = new Random(1);
         for (int i = 0; i < 5000; i++) {
-            String expression = random.ints(1 + i % 6, 0, elements.size()).mapToObj(elements::get).collect(Collectors.joining());
+            String expression = random.ints(1 + i % 6, 0, elements.size())
+                    .mapToObj(elements::get)
+                    .collect(Collectors.joining());
             com.google.re2j.Pattern pattern;
             try {
                 pattern = com.google.re2j.Pattern.compile(expression);
             } catch (com.google.re2j.PatternSyntaxException invalid) {
                 continue;
             }
-            for (String line : List.of("", "a", "b", "AB", "ab", "ba", "aab", "abb", "a|b", "a{b", "]a", "(a)", "\u0007")) {
+            for (String line :
+                    List.of("", "a", "b", "AB", "ab", "ba", "aab", "abb", "a|b", "a{b", "]a", "(a)", "\u0007")) {
                 if (pattern.matcher(line).find()) {
                     assertThat(LineFilter.required(expression)).as(expression).anyMatch(line::contains);
                 }
@@ -134,7 +138,8 @@ final class LogArchiveTest {
                 IntStream.range(0, 5000).mapToObj(i -> line(i, "n" + i)).collect(Collectors.joining()));
         for (int i : List.of(0, 1, 2, 777, 4998)) {
             node.clock.advance(Duration.ofHours(2));
-            assertThat(node.find(WEB, "since=" + at(i) + "&until=" + at(i + 1))).containsExactly("n" + i, "n" + (i + 1));
+            assertThat(node.find(WEB, "since=" + at(i) + "&until=" + at(i + 1)))
+                    .containsExactly("n" + i, "n" + (i + 1));
         }
     }
 
@@ -258,11 +263,15 @@ final class LogArchiveTest {
         node.settle(ROOMY);
 
         assertThat(node.compressed()).hasSize(1);
-        try (InputStream kept = new GZIPInputStream(Files.newInputStream(node.compressed().getFirst()))) {
+        try (InputStream kept =
+                new GZIPInputStream(Files.newInputStream(node.compressed().getFirst()))) {
             assertThat(kept).hasContent(line(101, "later"));
         }
         assertThat(node.paths.lastLines().toFile().list()).containsExactly("uid_c_0");
-        node.archive.erase(new LogSearch.Scope("shop", "", "", "")).toCompletableFuture().join();
+        node.archive
+                .erase(new LogSearch.Scope("shop", "", "", ""))
+                .toCompletableFuture()
+                .join();
         assertThat(ofAnEarlierVersion).doesNotExist();
     }
 
@@ -283,8 +292,8 @@ final class LogArchiveTest {
 
     @Test
     void givesWayBeforeTheThresholdsOfEvictionAreMet() throws IOException {
-        for (DiskSpace nearlyFull :
-                List.of(new DiskSpace(100L << 30, 16L << 30, 1000, 900), new DiskSpace(100L << 30, 90L << 30, 1000, 60))) {
+        for (DiskSpace nearlyFull : List.of(
+                new DiskSpace(100L << 30, 16L << 30, 1000, 900), new DiskSpace(100L << 30, 90L << 30, 1000, 60))) {
             removed("a", line(1, "kept"));
             node.settle(ROOMY);
             removed("b", line(2, "waiting"));
@@ -316,7 +325,8 @@ final class LogArchiveTest {
     @Test
     void keepsOnlyTheEndOfWhatANoisyPodLogs() throws IOException {
         StoredObject noisy = node.web("noisy");
-        node.append(noisy, "0.log", line(1, "lost") + line(2, "x".repeat(16_000)).repeat(2200) + line(3, "end"));
+        node.append(
+                noisy, "0.log", line(1, "lost") + line(2, "x".repeat(16_000)).repeat(2200) + line(3, "end"));
         node.remove(noisy);
         removed("quiet", line(1, "quiet"));
         node.settle(ROOMY);

@@ -2,11 +2,11 @@ package dev.troupe.node.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.ThreadMXBean;
 import dev.troupe.node.log.LogHandover;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,7 +43,10 @@ final class LogSearchSpeedTest {
             System.out.printf(
                     "%d MB became %d MB in %d ms of CPU; an idle second costs %d µs%n",
                     bytes / 1_000_000,
-                    node.compressed().stream().mapToLong(file -> file.toFile().length()).sum() / 1_000_000,
+                    node.compressed().stream()
+                                    .mapToLong(file -> file.toFile().length())
+                                    .sum()
+                            / 1_000_000,
                     (compressed - begin) / 1_000_000,
                     (threads.getCurrentThreadCpuTime() - compressed) / 600_000);
 
