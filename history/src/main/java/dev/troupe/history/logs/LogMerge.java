@@ -48,7 +48,7 @@ final class LogMerge implements AutoCloseable {
     private final Map<String, String> reached = new HashMap<>();
 
     private @Nullable LogTail tail;
-    private long retriedAt = System.nanoTime();
+    private long retriedAt;
     private long flushedAt = System.nanoTime();
 
     /** Asks a node. */
@@ -82,6 +82,7 @@ final class LogMerge implements AutoCloseable {
      */
     void run(Supplier<List<String>> names, InstantSource clock) throws IOException {
         long begin = LogSearch.nanos(clock.instant());
+        retriedAt = begin;
         try {
             names.get().forEach(node -> asked.put(node, new NodeLines(node, nodes.search(node, search))));
             for (NodeLines source : List.copyOf(asked.values())) {
@@ -92,7 +93,7 @@ final class LogMerge implements AutoCloseable {
                 if (head == null || startsWith(head.line(), MARK)) {
                     endTail();
                     flush(LogSearch.PULSE.dividedBy(10));
-                    admit(names, begin);
+                    admit(names, begin, LogSearch.nanos(clock.instant()));
                 } else if (tail != null) {
                     tail.add(head.line());
                 } else {
@@ -129,7 +130,7 @@ final class LogMerge implements AutoCloseable {
     }
 
     /** Asks nodes again that are missing or new, from where they were. Nobody waits for them until they answer. */
-    private void admit(Supplier<List<String>> names, long begin) throws IOException, InterruptedException {
+    private void admit(Supplier<List<String>> names, long begin, long now) throws IOException, InterruptedException {
         for (NodeLines source : List.copyOf(late)) {
             if (source.hasArrived()) {
                 late.remove(source);
@@ -139,10 +140,10 @@ final class LogMerge implements AutoCloseable {
                 advance(source);
             }
         }
-        if (System.nanoTime() - retriedAt < RETRY.toNanos()) {
+        if (Math.abs(now - retriedAt) < RETRY.toNanos()) {
             return;
         }
-        retriedAt = System.nanoTime();
+        retriedAt = now;
         for (String node : names.get()) {
             if (!asked.containsKey(node)) {
                 String last = reached.get(node);

@@ -11,13 +11,17 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,10 +40,15 @@ final class LogMergeTest {
     }
 
     private static List<String> merged(String parameters, Map<String, String> answers) throws IOException {
-        List<String> lines = new ArrayList<>();
-        LogMerge.Nodes nodes = (node, _) -> answers.get(node).isEmpty()
+        LogMerge.Nodes nodes = (node, _) -> answers.getOrDefault(node, "").isEmpty()
                 ? CompletableFuture.failedFuture(ApiException.noSuchPath())
-                : CompletableFuture.completedFuture(answer(answers.get(node)));
+                : CompletableFuture.completedFuture(answer(answers.getOrDefault(node, "")));
+        return merged(parameters, nodes, List.copyOf(answers.keySet()), InstantSource.system());
+    }
+
+    private static List<String> merged(String parameters, LogMerge.Nodes nodes, List<String> names, InstantSource clock)
+            throws IOException {
+        List<String> lines = new ArrayList<>();
         LogMerge.Sink sink = new LogMerge.Sink() {
             @Override
             public void line(byte[] json) {
@@ -51,7 +60,7 @@ final class LogMergeTest {
             public void flush() {}
         };
         try (LogMerge merge = new LogMerge(nodes, LogSearches.read(Query.parse(parameters)), sink)) {
-            merge.run(() -> List.copyOf(answers.keySet()), InstantSource.system());
+            merge.run(() -> names, clock);
         }
         return lines;
     }
@@ -78,5 +87,29 @@ final class LogMergeTest {
                                 "b",
                                 line(2, "two") + mark + line(6, "six"))))
                 .containsExactly("two", "six", "seven");
+    }
+
+    @Test
+    void goesOnWhereANodeWasWhenItReturns() throws IOException {
+        AtomicInteger requests = new AtomicInteger();
+        AtomicLong seconds = new AtomicLong();
+        LogMerge.Nodes nodes = (_, search) -> CompletableFuture.completedFuture(
+                requests.incrementAndGet() > 1
+                        ? answer(line(2, "since " + search.since()))
+                        : HttpRequest.BodyPublishers.concat(
+                                HttpRequest.BodyPublishers.ofString(line(1, "one")),
+                                HttpRequest.BodyPublishers.fromPublisher(subscriber -> {
+                                    SubmissionPublisher<ByteBuffer> broken = new SubmissionPublisher<>();
+                                    broken.closeExceptionally(new IOException("reset"));
+                                    broken.subscribe(subscriber);
+                                })));
+        InstantSource clock = () -> Instant.ofEpochSecond(seconds.getAndAdd(10));
+
+        assertThat(merged("follow=true&until=45000000000", nodes, List.of("a"), clock))
+                .containsExactly(
+                        "one",
+                        "{\"missing\":\"a\",\"reason\":\"reset\"}",
+                        "{\"notice\":\"Node a answers again.\"}",
+                        "since 1000000001");
     }
 }

@@ -2,6 +2,7 @@ package dev.troupe.history.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -10,10 +11,13 @@ import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
@@ -96,6 +100,24 @@ final class LogsRouteTest {
 
         assertThat(server.get(logs + "deploy/p").body()).isEqualTo(LogMergeTest.line(1, "one"));
         assertThat(asked().scope()).isEqualTo(new LogSearch.Scope("shop", "", "deployments.apps/p", ""));
+    }
+
+    @Test
+    void limitsTheSearchesOfAUserUntilTheirClientsAreGone() throws Exception {
+        List<InputStream> followers = new ArrayList<>();
+        await().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(1)).until(() -> {
+            HttpResponse<InputStream> response = server.http.send(
+                    server.request("/troupe/logs?follow=true").build(), HttpResponse.BodyHandlers.ofInputStream());
+            followers.add(response.body());
+            return response.statusCode() == 429;
+        });
+        assertThat(followers).hasSizeGreaterThan(16);
+
+        for (InputStream follower : followers) {
+            follower.close();
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> server.get("/troupe/logs").statusCode() == 200);
     }
 
     @Test

@@ -8,17 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.node.AgentAccess;
 import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
-import dev.troupe.node.archive.ArchiveSettings;
-import dev.troupe.node.archive.LogArchive;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.SandboxFilter;
-import dev.troupe.node.usage.UsageMeter;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.EndpointDrain;
@@ -180,15 +176,7 @@ class ITAgentOnContainerd {
     }
 
     private String log(String name, boolean previous) throws Exception {
-        NodeAccess access = new AgentAccess(
-                settings,
-                runtime,
-                cluster,
-                new UsageMeter(settings, runtime),
-                new LogArchive(
-                        settings.name(),
-                        settings.paths(),
-                        new ArchiveSettings(0, Duration.ZERO, 1, 1, settings.storage())));
+        NodeAccess access = AgentAccesses.of(settings, runtime, cluster);
         Flow.Publisher<ByteBuffer> publisher = access.logs(
                         new NodeAccess.LogRequest(key(name), "", false, previous, false, null, null, null))
                 .toCompletableFuture()
