@@ -49,7 +49,7 @@ final class LogMerge implements AutoCloseable {
 
     private @Nullable LogTail tail;
     private long retriedAt;
-    private long flushedAt = System.nanoTime();
+    private long flushedAt = System.nanoTime() - LogSearch.PULSE.toNanos();
 
     /** Asks a node. */
     @FunctionalInterface
