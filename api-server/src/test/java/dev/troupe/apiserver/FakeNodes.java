@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.metrics.NodeUsage;
+import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.usage.UsageQuery;
 import dev.troupe.protocol.usage.UsageTable;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node whose streams and logs the test provides. */
@@ -41,6 +43,23 @@ public final class FakeNodes implements NodeAccess {
             throw new UncheckedIOException(e);
         }
         return CompletableFuture.completedFuture(table);
+    }
+
+    public volatile @Nullable Supplier<Flow.Publisher<ByteBuffer>> found;
+    public volatile @Nullable LogSearch lastSearch;
+    public volatile LogSearch.@Nullable Scope lastErased;
+
+    @Override
+    public CompletionStage<Flow.Publisher<ByteBuffer>> searchLogs(LogSearch search) {
+        lastSearch = search;
+        Supplier<Flow.Publisher<ByteBuffer>> lines = found;
+        return lines == null ? NodeAccess.super.searchLogs(search) : CompletableFuture.completedFuture(lines.get());
+    }
+
+    @Override
+    public CompletionStage<Integer> eraseLogs(LogSearch.Scope scope) {
+        lastErased = scope;
+        return CompletableFuture.completedFuture(1);
     }
 
     /** One line that names the pod. */
