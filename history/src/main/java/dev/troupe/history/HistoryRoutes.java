@@ -73,7 +73,12 @@ public record HistoryRoutes(Planner planner) implements HistoryApi.Factory {
         return new Served(
                 new HistoryHandler(parts, routes),
                 new PastApi(
-                        parts, catalogs(server), server.verbs(), server.watches(), server.usages(), new PastLog(parts, server.logs())));
+                        parts,
+                        catalogs(server),
+                        server.verbs(),
+                        server.watches(),
+                        server.usages(),
+                        new PastLog(parts, server.logs())));
     }
 
     private static Catalogs catalogs(HistoryApi.ServerParts server) {

@@ -57,7 +57,12 @@ public final class PastApi {
     private final PastUsages usages;
 
     public PastApi(
-            HistoryParts parts, Catalogs catalogs, VerbDependencies present, WatchSettings watches, PastUsages usages, PastLog logs) {
+            HistoryParts parts,
+            Catalogs catalogs,
+            VerbDependencies present,
+            WatchSettings watches,
+            PastUsages usages,
+            PastLog logs) {
         this.usages = usages;
         this.logs = logs;
         this.parts = parts;

@@ -37,8 +37,8 @@ class ClusterSimulatorTest {
     }
 
     /** The long seed has taken the restart for a ConfigMap as the next change. */
-@Test
-void soDoThoseOfRollouts() {
+    @Test
+    void soDoThoseOfRollouts() {
         Search search = new Search(new RolloutSimulator(), reports::add);
         LongStream.of(1798744473386L, 2, 5).forEach(search::run);
         assertPassed(search);

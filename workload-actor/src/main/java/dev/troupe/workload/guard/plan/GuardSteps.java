@@ -71,7 +71,7 @@ public final class GuardSteps {
         }
         boolean sameTemplate = present.template().equals(watched.seen().template());
         boolean ownRestart = present.partsSince(watched.change()).equals(List.of(present.template()));
-if (watched.sound() && !sameTemplate && !ownRestart) {
+        if (watched.sound() && !sameTemplate && !ownRestart) {
             return begin(guard, watched.change(), present, sick, now);
         }
         Duration age = Duration.ofMillis(Math.abs(now.toEpochMilli() - watched.since()));

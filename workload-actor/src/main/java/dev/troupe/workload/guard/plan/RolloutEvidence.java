@@ -138,7 +138,8 @@ public final class RolloutEvidence {
         if (charge.isEmpty() && clock.minus(progress).compareTo(patience) > 0) {
             return new GuardFinding.Unclear(doubt);
         }
-        boolean sound = changesTemplate() && calm.compareTo(GuardSteps.TOGETHER) >= 0
+        boolean sound = changesTemplate()
+                && calm.compareTo(GuardSteps.TOGETHER) >= 0
                 && charge.isEmpty()
                 && fresh.stream().allMatch(pod -> of(pod).counted() == 0);
         return new GuardFinding.Open(sound, requests.oldErrorPercent());
