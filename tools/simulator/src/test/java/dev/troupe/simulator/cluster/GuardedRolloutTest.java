@@ -2,23 +2,14 @@ package dev.troupe.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.simulator.Run;
-import dev.troupe.workload.guard.RolloutGuard;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,39 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What docs/workloads/guarded-rollouts.md promises, through all controllers and agents. */
 @Tag("background")
-class GuardedRolloutTest {
-    private static final ResourceKey WEB = new ResourceKey(Resources.DEPLOYMENTS, "default", "web");
-    private static final ResourceKey CONFIG = new ResourceKey(Resources.CONFIG_MAPS, "default", "app");
-    private static final ResourceKey SECRET = new ResourceKey(Resources.SECRETS, "default", "app");
-    private static final UserInfo BOB = new UserInfo("bob", List.of());
-    private static final String GUARD = "\"troupe.dev/guard\":\"60s\"";
-    private static final String RESTART = "\"troupe.dev/restart-on-change\":\"true\"";
-    private static final String DEPLOYMENT = """
-            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"default","annotations":{%s}},
-             "spec":{"replicas":3,"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},
-             "spec":{"containers":[{"name":"c","image":"%s",
-              "envFrom":[{"configMapRef":{"name":"app"}},{"secretRef":{"name":"app"}}]}]}}}}""";
-
-    private final World world = new World(new Run(1, Set.of(), null));
-    private final SimulatedCluster cluster;
-
+class GuardedRolloutTest extends GuardedWeb {
     GuardedRolloutTest(@TempDir Path folder) {
-        cluster = SimulatedCluster.of(world, folder);
-        GuardSurroundings surroundings = new GuardSurroundings(world, cluster);
-        cluster.control().runAlso("rollout-guard", context -> RolloutGuard.create(context, surroundings));
-        cluster.control().run(true);
-        for (String name : List.of("default", "kube-system", "kube-node-lease")) {
-            create("{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\"}}".formatted(name));
-        }
-        create("""
-                {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"app","namespace":"default"},"data":{"A":"1","B":"1"}}""");
-        create("""
-                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"app","namespace":"default"},"stringData":{"P":"1"}}""");
-    }
-
-    @AfterEach
-    void end() {
-        world.close();
+        super(folder);
     }
 
     @Test
@@ -359,56 +320,5 @@ class GuardedRolloutTest {
         assertThat(cluster.journal().all(Resources.SECRETS))
                 .map(StoredObject::key)
                 .containsExactly(SECRET);
-    }
-
-    private void deploy(String annotations, String image) {
-        create(DEPLOYMENT.formatted(annotations, image));
-        pass(40);
-    }
-
-    private void setImage(String image) {
-        patch(
-                WEB,
-                "{\"spec\":{\"template\":%s}}"
-                        .formatted(Json.read(DEPLOYMENT.formatted("", image)).at("/spec/template")));
-    }
-
-    private void create(String object) {
-        cluster.users().create((ObjectNode) Json.read(object));
-        pass(1);
-    }
-
-    private void patch(ResourceKey key, String json) {
-        cluster.users().patch(key, json);
-        pass(1);
-    }
-
-    private void pass(int seconds) {
-        world.pass(Duration.ofSeconds(seconds));
-    }
-
-    private JsonNode view(ResourceKey key) {
-        return cluster.journal().feed().find(key).orElseThrow().view();
-    }
-
-    private JsonNode web() {
-        return view(WEB);
-    }
-
-    private String image() {
-        return web().at("/spec/template/spec/containers/0/image").asText();
-    }
-
-    private boolean isObserved() {
-        return web().at("/status/observedGeneration").asLong()
-                == web().at("/metadata/generation").asLong();
-    }
-
-    private String reason() {
-        return Conditions.find(web(), "Guarded").path("reason").asText();
-    }
-
-    private String message() {
-        return Conditions.find(web(), "Guarded").path("message").asText();
     }
 }
