@@ -66,8 +66,8 @@ export const keyOf = ({ resource, namespace, name }: Place) => `${resource}/${na
 export const about = ({ resource, namespace, name }: Place) => ({ object: `${resource}/${name}`, namespace });
 
 /** Controllers and nodes stand in brackets, as in `troupe blame`. */
-export const authorText = ({ user, origin }: Pick<Author, "user" | "origin">) =>
-  origin === "person" ? user : `(${user.split(":").at(-1)})`;
+export const authorText = ({ user, origin, cause }: Pick<Author, "user" | "origin"> & Pick<Change, "cause">) =>
+  cause?.reason === "guard" ? `(rollout-guard as ${user})` : origin === "person" ? user : `(${user.split(":").at(-1)})`;
 
 export function placeOfObject({ kind, object: { metadata } }: ObjectProps): Place {
   return { resource: kindKey(kind), namespace: metadata.namespace ?? "", name: metadata.name };

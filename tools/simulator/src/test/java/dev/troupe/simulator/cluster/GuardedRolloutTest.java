@@ -209,6 +209,24 @@ class GuardedRolloutTest extends GuardedWeb {
     }
 
     @Test
+    void aChangeThatFailsWhileANodeIsAwayIsJudgedAfterItsReturn() {
+        deploy(GUARD, "server:1");
+        setImage("errors:2");
+        pass(8);
+        WorkerMachine lost = cluster.workers().stream()
+                .filter(worker -> !worker.running().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        lost.connect(false);
+        pass(90);
+        assertThat(reason()).isEqualTo("Watching");
+
+        lost.connect(true);
+        pass(90);
+        assertThat(reason()).isEqualTo("Undone");
+    }
+
+    @Test
     void podsThatCannotStartOrCannotBeCreatedAreAReason() {
         deploy(GUARD, "server:1");
         patch(WEB, "{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"no\":\"where\"}}}}}");

@@ -119,6 +119,8 @@ public final class RolloutEvidence {
         if (!excuse.isEmpty()) {
             doubt = excuse;
             fresh.forEach(pod -> of(pod).forgive(clock));
+            // Failures that prove nothing against a change do not let it pass either.
+            calm = requests.charge(fresh, _ -> clock, recent).isPresent() ? Duration.ZERO : calm;
         }
         advance(scene, fresh, now);
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
