@@ -68,7 +68,10 @@ public final class LogRotation {
     private void dropOldest(Path log) throws IOException {
         List<Path> moved = LogParts.moved(log);
         // The log itself and the part that it is about to become count too.
-        for (int i = 0; i <= moved.size() - Math.max(1, maxFiles - 1); i++) {
+        int kept = Math.max(0, maxFiles - 2);
+        // Between two checks, a very noisy container writes more than all its parts together should have.
+        kept = Files.size(log) / maxFiles > maxBytes ? 0 : kept;
+        for (int i = 0; i < moved.size() - kept; i++) {
             LogHandover.offer(moved.get(i));
             Files.deleteIfExists(moved.get(i));
         }

@@ -36,6 +36,18 @@ class LogRotationTest {
     }
 
     @Test
+    void aPartThatIsLargerThanAllShouldBeIsTheOnlyOneThatStays() throws IOException {
+        Path log = folder.resolve("0.log");
+        LogRotation rotation = new LogRotation(running(), 10, 5);
+        for (int i = 1; i <= 3; i++) {
+            Files.writeString(log, "x".repeat(i < 3 ? 10 : 100));
+            rotation.check("c", log, Instant.parse("2026-01-01T00:00:0" + i + "Z"));
+        }
+
+        assertThat(folder.toFile().list()).containsExactly("0.log.20260101-000003");
+    }
+
+    @Test
     void leavesSmallLogsAlone() throws IOException {
         Path log = folder.resolve("0.log");
         Files.writeString(log, "123456789");
