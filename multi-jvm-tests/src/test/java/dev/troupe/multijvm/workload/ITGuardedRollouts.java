@@ -3,12 +3,15 @@ package dev.troupe.multijvm.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.Workspace;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +54,18 @@ class ITGuardedRollouts {
         awaitGuard(workspace, "Armed");
         workspace.kubectl().run("rollout", "status", WEB);
 
+        // Crashes on a node that has just become ready do not count, and the later ones come after long pauses.
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> workspace
+                        .api()
+                        .get("/api/v1/nodes")
+                        .json()
+                        .path("items")
+                        .valueStream()
+                        .allMatch(node -> Instant.parse(Json.text(Conditions.find(node, "Ready"), "lastTransitionTime"))
+                                .plusSeconds(30)
+                                .isBefore(Instant.now())));
         workspace.apply(CONFIG.replace("good", "bad"));
         awaitGuard(workspace, "Undone");
 

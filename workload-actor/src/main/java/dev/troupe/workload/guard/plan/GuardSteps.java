@@ -70,7 +70,8 @@ public final class GuardSteps {
             return guard.atRest(present, report(GuardPhase.ARMED, "The last change was taken back.", now));
         }
         boolean sameTemplate = present.template().equals(watched.seen().template());
-        boolean ownRestart = present.partsSince(watched.change()).equals(List.of(present.template()));
+        boolean ownRestart = present.declared().equals(watched.change().declared())
+                && present.configs().equals(watched.change().configs());
         if (watched.sound() && !sameTemplate && !ownRestart) {
             return begin(guard, watched.change(), present, sick, now);
         }
