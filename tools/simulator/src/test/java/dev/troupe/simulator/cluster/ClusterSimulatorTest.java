@@ -36,11 +36,11 @@ class ClusterSimulatorTest {
         assertPassed(search);
     }
 
-    /** The long seed has taken the restart for a ConfigMap as the next change. */
+    /** The first seed has taken a restart for the next change, and the second has blamed a change for nodes that were cut off. */
     @Test
     void soDoThoseOfRollouts() {
         Search search = new Search(new RolloutSimulator(), reports::add);
-        LongStream.of(1798744473386L, 2, 5).forEach(search::run);
+        LongStream.of(1798744473386L, 1798750968178L, 2, 5).forEach(search::run);
         assertPassed(search);
     }
 

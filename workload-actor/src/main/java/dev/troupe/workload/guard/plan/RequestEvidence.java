@@ -80,7 +80,10 @@ final class RequestEvidence {
                 failing.add(pod);
             }
         }
-        if (all.errors() < LEAST_ERRORS
+        Sum current = latest(fresh, age, recent, 1);
+        boolean over = current.requests() >= LEAST_ERRORS && current.errors() == 0;
+        if (over
+                || all.errors() < LEAST_ERRORS
                 || all.percent() < 2 * oldErrorPercent + MARGIN_PERCENT
                 || failing.size() * 2 < serving) {
             return Optional.empty();

@@ -126,7 +126,8 @@ public final class RolloutEvidence {
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
         withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
         Optional<GuardFinding.Failed> charge = charge(fresh, window, recent);
-        accused = charge.isPresent() ? accused.plus(step) : Duration.ZERO;
+        // After an outage of the control plane, lost nodes are noticed later than usual.
+        accused = charge.isPresent() && clock.compareTo(CONFIRMATION) > 0 ? accused.plus(step) : Duration.ZERO;
         if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
             return charge.get();
         }
