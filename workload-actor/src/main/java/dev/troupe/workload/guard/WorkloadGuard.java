@@ -158,7 +158,7 @@ final class WorkloadGuard {
         }
         if (observation == null || !observation.evidence().follows(guard.good(), watched)) {
             observation = new Observation(
-                    new RolloutEvidence(guard.good(), watched),
+                    new RolloutEvidence(guard.good(), watched, observation == null && armed.watched() != null),
                     new ProxyPoll(ports, context.feed(), workload.key().namespace()));
         }
         GuardFinding finding = observation

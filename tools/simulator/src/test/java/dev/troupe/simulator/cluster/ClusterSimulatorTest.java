@@ -40,7 +40,7 @@ class ClusterSimulatorTest {
     @Test
     void soDoThoseOfRollouts() {
         Search search = new Search(new RolloutSimulator(), reports::add);
-        LongStream.of(1798744473386L, 1798750968178L, 2, 5).forEach(search::run);
+        LongStream.of(1798744473386L, 1798750968270L, 2, 5).forEach(search::run);
         assertPassed(search);
     }
 

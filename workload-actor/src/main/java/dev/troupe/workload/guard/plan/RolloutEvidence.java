@@ -26,6 +26,9 @@ public final class RolloutEvidence {
     /** In this time a lost node is noticed, and trouble that has another cause reaches the old pods. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(15);
 
+    /** A control plane that has just started waits this long before it reports a silent node as lost. */
+    private static final Duration FIRST_CONTACT = Duration.ofSeconds(60);
+
     /** A watch without progress ends after this many windows. */
     private static final int PATIENCE = 3;
 
@@ -39,6 +42,7 @@ public final class RolloutEvidence {
     private Setup seen;
     private final long sinceMillis;
     private final Instant since;
+    private final boolean resumed;
     private final RequestEvidence requests;
     private final Map<String, Tally> tallies = new HashMap<>();
     private @Nullable Instant lastLook;
@@ -72,7 +76,9 @@ public final class RolloutEvidence {
         }
     }
 
-    public RolloutEvidence(Setup good, Watched watched) {
+    /** @param resumed whether another instance of the guard has begun the watch */
+    public RolloutEvidence(Setup good, Watched watched, boolean resumed) {
+        this.resumed = resumed;
         this.good = good;
         this.change = watched.change();
         this.seen = watched.seen();
@@ -126,8 +132,9 @@ public final class RolloutEvidence {
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
         withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
         Optional<GuardFinding.Failed> charge = charge(fresh, window, recent);
-        // After an outage of the control plane, lost nodes are noticed later than usual.
-        accused = charge.isPresent() && clock.compareTo(CONFIRMATION) > 0 ? accused.plus(step) : Duration.ZERO;
+        accused = charge.isPresent() && (!resumed || clock.compareTo(FIRST_CONTACT) > 0)
+                ? accused.plus(step)
+                : Duration.ZERO;
         if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
             return charge.get();
         }
