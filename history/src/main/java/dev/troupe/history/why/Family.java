@@ -7,6 +7,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.JournalRows.Numbered;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.ObjectHeader.Owner;
+import dev.troupe.protocol.object.PodWorkload;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.Map;
 import java.util.Optional;
@@ -88,21 +89,14 @@ record Family(String namespace, String kind, String name, Set<String> jobs) {
     }
 
     boolean has(StoredObject member) {
-        return controller(member)
-                .filter(owner -> switch (kind + '/' + owner.kind()) {
-                    case "Deployment/ReplicaSet", "CronJob/Job" ->
-                        jobs.contains(owner.name())
-                                || owner.name()
-                                        .substring(0, Math.max(0, owner.name().lastIndexOf('-')))
-                                        .equals(name);
-                    default -> owner.kind().equals(kind) && owner.name().equals(name);
-                })
-                .isPresent();
+        return PodWorkload.of(member.header()).equals(Optional.of(new PodWorkload(kind, name)))
+                || controller(member)
+                        .filter(owner -> (owner.kind().equals("Job") && jobs.contains(owner.name()))
+                                || (owner.kind().equals(kind) && owner.name().equals(name)))
+                        .isPresent();
     }
 
     private static Optional<Owner> controller(StoredObject object) {
-        return object.header().owners().stream()
-                .filter(owner -> owner.controller() && !owner.name().isEmpty())
-                .findFirst();
+        return object.header().controller().filter(owner -> !owner.name().isEmpty());
     }
 }

@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.protocol.object.PodWorkload;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,8 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What the archive knows about a pod. All but the segments is stored in its {@code pod.json}. Thread-safe. */
 final class KeptPod {
@@ -28,10 +27,9 @@ final class KeptPod {
     /** The rate at which a pod may log for a long time without losing lines. */
     private static final long BYTES_PER_SECOND = 1 << 20;
 
-    /** A CronJob names its Jobs by the minute of their schedule. */
-    private static final Pattern SCHEDULED = Pattern.compile("(.+)-\\d{8,}");
-
     private static final Map<String, String> WORKLOADS = Map.of(
+            "Deployment", Resources.DEPLOYMENTS,
+            "CronJob", Resources.CRON_JOBS,
             "ReplicaSet", Resources.REPLICA_SETS,
             "ReplicationController", Resources.REPLICATION_CONTROLLERS,
             "StatefulSet", Resources.STATEFUL_SETS,
@@ -110,25 +108,13 @@ final class KeptPod {
         }
     }
 
-    /** Notes the pod's workloads. A node sees no ReplicaSets and Jobs, so it tells their owners by their names. */
+    /** Notes the pod's workloads. */
     synchronized void ownedAs(ObjectHeader pod) {
         Set<String> all = new LinkedHashSet<>(owners);
-        for (ObjectHeader.Owner owner : pod.owners()) {
-            String resource = WORKLOADS.get(owner.kind());
-            if (!owner.controller() || resource == null) {
-                continue;
-            }
-            String hash = '-' + pod.labels().getOrDefault("pod-template-hash", "?");
-            Matcher scheduled = SCHEDULED.matcher(owner.name());
-            if (resource.equals(Resources.REPLICA_SETS) && owner.name().endsWith(hash)) {
-                all.add(Resources.DEPLOYMENTS
-                        + '/'
-                        + owner.name().substring(0, owner.name().length() - hash.length()));
-            } else if (resource.equals(Resources.JOBS) && scheduled.matches()) {
-                all.add(Resources.CRON_JOBS + '/' + scheduled.group(1));
-            }
-            all.add(resource + '/' + owner.name());
-        }
+        PodWorkload.of(pod).ifPresent(workload -> all.add(WORKLOADS.get(workload.kind()) + '/' + workload.name()));
+        pod.controller()
+                .filter(owner -> WORKLOADS.containsKey(owner.kind()))
+                .ifPresent(owner -> all.add(WORKLOADS.get(owner.kind()) + '/' + owner.name()));
         if (all.size() > owners.size() && owners.size() < 8) {
             owners = List.copyOf(all);
             changed = true;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.quantity.Quantity;
-import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.protocol.object.PodWorkload;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.RouteCount;
@@ -18,8 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,9 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class UsageSampler {
     /** A longer time between two readings means that the clock has jumped, or the machine has slept. */
     private static final Duration LONGEST_WINDOW = Duration.ofMinutes(2);
-
-    /** A CronJob appends the minutes of Unix time to the names of its Jobs. */
-    private static final Pattern SCHEDULED = Pattern.compile("Job/(.+)-\\d{8}");
 
     private static final long NANOS_PER_MICRO = 1000;
 
@@ -174,18 +169,14 @@ final class UsageSampler {
         }
     }
 
-    /** A worker may not read ReplicaSets and Jobs, so the workload is derived from their names. */
     static UsageSource source(UsageSource.Type type, StoredObject pod, String part) {
-        String owner = pod.header().owners().stream()
-                .filter(ObjectHeader.Owner::controller)
+        String owner = pod.header()
+                .controller()
                 .map(each -> each.kind() + '/' + each.name())
-                .findFirst()
                 .orElse("");
-        String hash = '-' + pod.header().labels().getOrDefault("pod-template-hash", "");
-        Matcher job = SCHEDULED.matcher(owner);
-        String workload = owner.startsWith("ReplicaSet/") && owner.endsWith(hash)
-                ? "Deployment" + owner.substring(owner.indexOf('/'), owner.length() - hash.length())
-                : job.matches() ? "CronJob/" + job.group(1) : "";
+        String workload = PodWorkload.of(pod.header())
+                .map(each -> each.kind() + '/' + each.name())
+                .orElse("");
         return new UsageSource(
                 type,
                 pod.key().namespace(),

@@ -109,6 +109,7 @@ final class UsageSamplerTest {
         "ReplicaSet,web-5d9f7c6b84,Deployment/web",
         "ReplicaSet,web-2,''",
         "Job,dump-29935200,CronJob/dump",
+        "Job,dump-20261130,''",
         "Job,dump-2,''"
     })
     void derivesTheWorkload(String kind, String owner, String workload) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -28,6 +29,11 @@ public record ObjectHeader(
     /** An owner reference. */
     public record Owner(
             String apiVersion, String kind, String name, String uid, boolean controller, boolean blocksDeletion) {}
+
+    /** The controlling owner, empty for an orphan. */
+    public Optional<Owner> controller() {
+        return owners.stream().filter(Owner::controller).findFirst();
+    }
 
     /** The uid of the controlling owner, empty for an orphan. */
     public String controllerUid() {

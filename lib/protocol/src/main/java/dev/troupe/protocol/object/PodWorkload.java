@@ -1,0 +1,26 @@
+package dev.troupe.protocol.object;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The Deployment or CronJob above a pod's controller. Names tell it, because a worker may not read ReplicaSets and Jobs. */
+public record PodWorkload(String kind, String name) {
+    /** A CronJob appends the minutes of Unix time to the names of its Jobs. A date such as 20261231 is too small for that. */
+    private static final Pattern SCHEDULED = Pattern.compile("(.+)-(2[5-9]|[3-9]\\d)\\d{6}");
+
+    /** Empty if the name of the pod's controller is not one that a Deployment or CronJob would give. */
+    public static Optional<PodWorkload> of(ObjectHeader pod) {
+        String hash = '-' + pod.labels().getOrDefault("pod-template-hash", "");
+        return pod.controller().flatMap(owner -> {
+            String name = owner.name();
+            if (owner.kind().equals("ReplicaSet") && name.endsWith(hash)) {
+                return Optional.of(new PodWorkload("Deployment", name.substring(0, name.length() - hash.length())));
+            }
+            Matcher job = SCHEDULED.matcher(name);
+            return owner.kind().equals("Job") && job.matches()
+                    ? Optional.of(new PodWorkload("CronJob", job.group(1)))
+                    : Optional.empty();
+        });
+    }
+}
