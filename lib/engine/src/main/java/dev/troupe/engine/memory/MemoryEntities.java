@@ -93,7 +93,9 @@ public final class MemoryEntities implements ObjectClient {
             ObjectEngine engine, @Nullable StoredObject before, Decision.Persist persist) {
         ResourceKey key = persist.entry().key();
         StoredObject after = persist.entry().state().object();
-        WriteResponse written = persist.answer().at(feed.commit(key, after));
+        long revision = feed.commit(key, after);
+        persist.entry().committedAt(revision);
+        WriteResponse written = persist.answer().at(revision);
         journal.accept(persist.entry());
         List<AllocationRequest> unused = engine.released(before, after);
         return unused.isEmpty()

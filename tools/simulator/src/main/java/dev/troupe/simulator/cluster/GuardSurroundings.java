@@ -44,15 +44,8 @@ final class GuardSurroundings implements GuardPorts, JournalRows {
         this.proxy = new RecentRequests(world::nanoTime);
         cluster.journal()
                 .read(row ->
-                        rows.computeIfAbsent(row.key(), _ -> new ArrayList<>()).add(committed(row)));
+                        rows.computeIfAbsent(row.key(), _ -> new ArrayList<>()).add(row));
         load();
-    }
-
-    /** Entities in memory give their rows no revision. */
-    private JournalEntry committed(JournalEntry row) {
-        JournalEntry copy = new JournalEntry(row.type(), row.event(), row.object());
-        copy.committedAt(cluster.journal().feed().head());
-        return copy;
     }
 
     private void load() {
