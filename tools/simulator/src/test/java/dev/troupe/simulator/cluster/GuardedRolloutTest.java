@@ -2,6 +2,7 @@ package dev.troupe.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -54,23 +55,58 @@ class GuardedRolloutTest extends GuardedWeb {
         assertThat(reason()).isEqualTo("Undone");
     }
 
-    @Test
-    void helmWaitsInVainButItsRollbackDoesNot() {
-        deploy(GUARD + ",\"meta.helm.sh/release-name\":\"shop\"", "server:1");
+    @ParameterizedTest
+    @ValueSource(strings = {"default", "kube-system"})
+    void helmWaitsInVainButItsRollbackDoesNot(String namespace) {
+        String release = ",\"meta.helm.sh/release-name\":\"shop\",\"meta.helm.sh/release-namespace\":\"%s\"";
+        deploy(GUARD + release.formatted(namespace), "server:1");
         create("""
-                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"v2","namespace":"default",
-                 "labels":{"owner":"helm","name":"shop","status":"pending-upgrade"}}}""");
+                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"v2","namespace":"%s",
+                 "labels":{"owner":"helm","name":"shop","status":"pending-upgrade"}}}""".formatted(namespace));
         setImage("errors:2");
         pass(200);
         assertThat(reason()).isEqualTo("Undone");
         assertThat(isObserved()).isFalse();
 
         patch(
-                new ResourceKey(Resources.SECRETS, "default", "v2"),
+                new ResourceKey(Resources.SECRETS, namespace, "v2"),
                 "{\"metadata\":{\"labels\":{\"status\":\"failed\"}}}");
         pass(10);
         assertThat(isObserved()).isTrue();
         assertThat(Conditions.isTrue(web(), "Progressing")).isTrue();
+    }
+
+    @Test
+    void anUndoWhoseWritesFailIsGivenUpAfterSixMinutes() {
+        deploy(GUARD, "server:1");
+        undosFail = true;
+        setImage("errors:2");
+        pass(330);
+        assertThat(reason()).isNotIn("Undone", "UndoFailed");
+        pass(120);
+        assertThat(reason()).isEqualTo("UndoFailed");
+        assertThat(message()).contains("the webhook is down");
+
+        undosFail = false;
+        pass(300);
+        assertThat(image()).isEqualTo("errors:2");
+    }
+
+    @Test
+    void aStatefulSetLosesThePodThatWouldBlockItsWayBack() {
+        ResourceKey set = new ResourceKey(Resources.STATEFUL_SETS, "default", "web");
+        create(DEPLOYMENT.formatted(GUARD, "server:1").replace("Deployment", "StatefulSet"));
+        pass(40);
+        ResourceKey untouched = new ResourceKey(Resources.PODS, "default", "web-0");
+        JsonNode uid = view(untouched).at("/metadata/uid");
+        patch(CONFIG, "{\"data\":{\"A\":\"bad-2\"}}");
+        patch(set, "{\"spec\":{\"template\":{\"metadata\":{\"labels\":{\"version\":\"2\"}}}}}");
+        pass(120);
+
+        assertThat(view(set).at("/status/readyReplicas").asInt()).isEqualTo(3);
+        assertThat(cluster.journal().all(Resources.PODS))
+                .noneMatch(pod -> pod.header().labels().containsKey("version"));
+        assertThat(view(untouched).at("/metadata/uid")).isEqualTo(uid);
     }
 
     @Test

@@ -2,17 +2,25 @@ package dev.troupe.simulator.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.simulator.Run;
 import dev.troupe.workload.guard.RolloutGuard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 
 /** A simulated cluster with the rollout guard, and a Deployment that uses a ConfigMap and a Secret. */
@@ -31,11 +39,12 @@ abstract class GuardedWeb {
 
     final World world = new World(new Run(1, Set.of(), null));
     final SimulatedCluster cluster;
+    boolean undosFail;
 
     GuardedWeb(Path folder) {
         cluster = SimulatedCluster.of(world, folder);
         GuardSurroundings surroundings = new GuardSurroundings(world, cluster);
-        cluster.control().runAlso("rollout-guard", context -> RolloutGuard.create(context, surroundings));
+        cluster.control().runAlso("rollout-guard", context -> RolloutGuard.create(breakable(context), surroundings));
         cluster.control().run(true);
         for (String name : List.of("default", "kube-system", "kube-node-lease")) {
             create("{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\"}}".formatted(name));
@@ -44,6 +53,23 @@ abstract class GuardedWeb {
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"app","namespace":"default"},"data":{"A":"1","B":"1"}}""");
         create("""
                 {"apiVersion":"v1","kind":"Secret","metadata":{"name":"app","namespace":"default"},"stringData":{"P":"1"}}""");
+    }
+
+    private Controller.Context breakable(Controller.Context context) {
+        ObjectClient objects = new ObjectClient() {
+            @Override
+            public CompletionStage<StoredObject> get(ResourceKey key) {
+                return context.objects().get(key);
+            }
+
+            @Override
+            public CompletionStage<WriteResponse> write(WriteRequest request) {
+                return undosFail && request.options().fieldManager().equals("troupe-undo")
+                        ? CompletableFuture.failedFuture(ApiException.internal("the webhook is down"))
+                        : context.objects().write(request);
+            }
+        };
+        return new Controller.Context(objects, context.feed(), context.events(), context.clock(), context.randoms());
     }
 
     @AfterEach
