@@ -62,7 +62,8 @@ final class KernelDrill {
         // Hardened machines, and those of Red Hat, filter strictly on every new device.
         vm.run("echo 'net.ipv4.conf.*.rp_filter = 1' >/etc/sysctl.d/60-strict.conf");
         vm.run("ufw allow 22,80,6443/tcp; ufw allow from " + peer.address() + "; ufw --force enable");
-        vm.run("apt-get install -y /srv/troupe.deb; troupe --version");
+        // The machine reaches no mirror, and has only what the package depends on.
+        vm.run("apt-get install -y --no-install-recommends /srv/troupe.deb; troupe --version");
         vm.run("troupe init --ignore-preflight-errors=NumCPU; systemctl enable --now troupe");
         Files.writeString(kubeconfig, vm.run("cat /etc/troupe/admin.conf"));
         awaitReady("node/vm");
