@@ -12,7 +12,7 @@
   file: persistence/src/main/java/dev/troupe/persistence/replication/ReadBarrier.java
   right: ".thenCompose(member.applied()::await)"
   wrong: ".thenAccept(_ -> {})"
-  breaks: "linearizable"
+  breaks: "a barrier has all acknowledged writes"
 
 - name: a deposed leader confirms a read alone
   simulator: members
