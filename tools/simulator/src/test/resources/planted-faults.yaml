@@ -1,4 +1,5 @@
 # Faults that the simulators must find. Each replaces the text "right" in one source file by "wrong".
+# The search begins with the seed "from", if a fault is rare, or if earlier seeds notice it through another invariant.
 
 - name: an object is lost after a compaction
   simulator: members
@@ -132,6 +133,7 @@
   right: "database.endEra(revision / Era.SIZE);"
   wrong: "database.clearPosition();"
   breaks: "no revision is used twice"
+  from: 166
 
 - name: a half-recovered member starts
   simulator: members
@@ -146,13 +148,6 @@
   right: "new BackupFile(now(), after, newest)"
   wrong: "new BackupFile(now(), after + 1, newest)"
   breaks: "a restoration gets all that was shipped"
-
-- name: new voters revoke a lease of the former ones
-  simulator: members
-  file: cluster/src/main/java/dev/troupe/cluster/failover/MemberDowning.java
-  right: "reduce(millisOfFormerRenewals(),"
-  wrong: "reduce(0,"
-  breaks: "an object has one host with a lease"
 
 - name: a resourceVersion is not checked
   simulator: cluster

@@ -17,8 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedFaultsTest {
     private static final int SECONDS = Integer.getInteger("troupe.planted.seconds", 600);
 
-    /** @param breaks the invariant that the first failing seed breaks */
-    record Planted(String name, String simulator, String file, String right, String wrong, String breaks) {
+    /**
+     * @param breaks the invariant that the first failing seed breaks
+     * @param from the first seed of the search; 0 if the file names none
+     */
+    record Planted(String name, String simulator, String file, String right, String wrong, String breaks, long from) {
         Path source() {
             return Path.of("../..", file);
         }
@@ -57,8 +60,12 @@ class PlantedFaultsTest {
                 .as("the compiler's exit code")
                 .isZero();
 
-        SimulatorJvm search =
-                SimulatorJvm.run(folder, fault.simulator(), "--from=1", "--until-failure", "--seconds=" + SECONDS);
+        SimulatorJvm search = SimulatorJvm.run(
+                folder,
+                fault.simulator(),
+                "--from=" + Math.max(1, fault.from()),
+                "--until-failure",
+                "--seconds=" + SECONDS);
 
         System.out.println(
                 fault + ": " + search.lines().reversed().stream().limit(2).toList());

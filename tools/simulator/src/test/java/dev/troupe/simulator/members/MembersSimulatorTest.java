@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("background")
 class MembersSimulatorTest {
     private static final int SEEDS = 300;
+    private static final long SEED_WITH_FIVE_MACHINES = 12;
 
     private final Simulator simulator = new MembersSimulator();
 
@@ -84,6 +85,36 @@ class MembersSimulatorTest {
             assertThat(leader.log().leads()).isTrue();
             scenario.advanceTo(40 * SECOND + SECOND / 2);
             assertThat(leader.log().leads()).isFalse();
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    /** The present voters may know nothing of its last renewal, which can last 4.5 seconds. No seed finds this. */
+    @Test
+    void aMemberThatIsLostAfterAChangeOfTheVotersKeepsItsObjectsForTheLongestLease() {
+        Scenario scenario = new Scenario(new Run(SEED_WITH_FIVE_MACHINES, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            Jvm leader =
+                    scenario.jvms().filter(jvm -> jvm.log().leads()).findAny().orElseThrow();
+            List<Jvm> followers = scenario.jvms().filter(jvm -> jvm != leader).toList();
+            assertThat(leader.group().roles().voters()).hasSize(5);
+            leader.group()
+                    .propose(new LogCommand.Remove(followers.getFirst().group().self()));
+            scenario.advanceTo(31 * SECOND);
+            assertThat(leader.group().roles().voters()).hasSize(4);
+
+            Jvm lost = followers.getLast();
+            lost.machine.cutPower(60 * SECOND);
+
+            List<Jvm> hosts = Objects.requireNonNull(leader.gossip.cluster()).members;
+            scenario.advanceTo(34 * SECOND + SECOND / 2);
+            assertThat(hosts).contains(lost);
+            scenario.advanceTo(38 * SECOND);
+            assertThat(hosts).doesNotContain(lost);
         } finally {
             scenario.agenda.close();
             scenario.shipping.close();
