@@ -52,7 +52,8 @@ final class ArchiveFixture implements AutoCloseable {
         this.archive = opened();
     }
 
-    private LogArchive opened() throws IOException {
+    /** A further archive that has read the same directory. */
+    LogArchive opened() throws IOException {
         LogArchive opened = new LogArchive("n", paths, settings);
         opened.open(cluster, clock);
         return opened;
