@@ -61,6 +61,8 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
+              <!-- Pekko and its libraries would double the archive. ArchitectureTest checks that no command reaches them. -->
+              <excludeGroupIds>org.apache.pekko,org.scala-lang,com.github.jnr,org.lmdbjava,org.agrona</excludeGroupIds>
             </configuration>
           </execution>
         </executions>

@@ -198,6 +198,18 @@ class ArchitectureTest {
                 .check(ProductClasses.ALL);
     }
 
+    /** Its archive has neither Pekko nor Scala. */
+    @Test
+    void theClientReachesNoActors() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.troupe.client..")
+                .should()
+                .transitivelyDependOnClassesThat()
+                .resideInAnyPackage("org.apache.pekko..", "scala..")
+                .check(ProductClasses.ALL);
+    }
+
     /** Started programs must not get the whole environment; kubectl is the user's own program and may. */
     @Test
     void programsAreStartedInOneWay() {
