@@ -198,7 +198,7 @@ class ArchitectureTest {
                 .check(ProductClasses.ALL);
     }
 
-    /** Its archive has neither Pekko nor Scala. */
+    /** The client's archive lacks these libraries, because client/pom.xml excludes them. */
     @Test
     void theClientReachesNoActors() {
         noClasses()
@@ -206,7 +206,8 @@ class ArchitectureTest {
                 .resideInAPackage("dev.troupe.client..")
                 .should()
                 .transitivelyDependOnClassesThat()
-                .resideInAnyPackage("org.apache.pekko..", "scala..")
+                .resideInAnyPackage(
+                        "org.apache.pekko..", "scala..", "jnr..", "com.kenai..", "org.lmdbjava..", "org.agrona..")
                 .check(ProductClasses.ALL);
     }
 

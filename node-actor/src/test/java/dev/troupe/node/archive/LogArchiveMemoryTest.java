@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.node.log.LogHandover;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.testkit.OwnHeap;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Measures the heap for a week of 100 pods, each of which is replaced daily and leaves ten files. */
+/** Measures the index of 700 pods with ten files each. 100 pods that are replaced daily leave as many in a week. */
 @Tag("all")
 @Tag("thorough")
 @Isolated("It measures the heap of the whole JVM.")
@@ -36,18 +36,13 @@ final class LogArchiveMemoryTest {
             }
             assertThat(node.compressed()).hasSize(PODS * FILES);
 
-            long before = heap();
+            long before = OwnHeap.liveBytes();
             try (LogArchive second = node.opened()) {
                 second.round(ArchiveFixture.ROOMY);
-                long kept = heap() - before;
+                long kept = OwnHeap.liveBytes() - before;
                 System.out.printf("%d pods with %d files each: %d KiB of heap%n", PODS, FILES, kept / 1024);
                 assertThat(kept).isBetween(1L, 20L << 20);
             }
         }
-    }
-
-    private static long heap() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

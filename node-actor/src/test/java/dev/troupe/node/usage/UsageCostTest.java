@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.testkit.OwnHeap;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class UsageCostTest {
         PodPaths paths = new PodPaths(state, state);
         UsageRecorder recorder = new UsageRecorder("here", paths, Map::of);
         int readings = Integer.getInteger("troupe.usage.hours", 1) * 360;
-        long heap = heap();
+        long heap = OwnHeap.liveBytes();
         long allocated = thread.getCurrentThreadAllocatedBytes();
         long cpu = thread.getCurrentThreadCpuTime();
         for (long n = 0; n < readings; n++) {
@@ -53,7 +54,7 @@ final class UsageCostTest {
         }
         double share = (thread.getCurrentThreadCpuTime() - cpu) / (readings * 10e9);
         long garbage = (thread.getCurrentThreadAllocatedBytes() - allocated) / readings;
-        long kept = heap() - heap;
+        long kept = OwnHeap.liveBytes() - heap;
         long end = UsageSamplerTest.START.getEpochSecond() + readings * 10L;
         try (Stream<Path> files = Files.list(paths.usage())) {
             System.out.printf(
@@ -77,10 +78,5 @@ final class UsageCostTest {
         System.out.printf(
                 "%d points of %d s: %d ms%n", points, step, (thread.getCurrentThreadCpuTime() - cpu) / 1_000_000);
         return points;
-    }
-
-    private static long heap() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }
