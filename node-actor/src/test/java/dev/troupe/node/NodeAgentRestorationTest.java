@@ -23,6 +23,8 @@ class NodeAgentRestorationTest {
         agent = new AgentHarness(folder, Behaviour.IMMEDIATE);
         pending = agent.cluster.create(agent.pod("web"));
         agent.awaitPhase("web", "Running");
+        // A restoration restarts the control plane, so no response to an earlier write can follow it.
+        agent.settle();
     }
 
     @AfterEach
