@@ -2,7 +2,7 @@
 # The launcher's functions for checkouts: they find a JDK, install missing host packages, build Troupe and run the
 # commands for developers. `troupe` reads this file.
 jdk_wanted=25
-last_release=9246e007fe2de5581de64fda15130c5c17b7d86a
+last_release=2583d08179a7264be8ccac24bb85365c67eeeb63
 target=${root:?}/cli/target
 java=() # set by the launcher's prepare
 
