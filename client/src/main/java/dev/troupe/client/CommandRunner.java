@@ -71,12 +71,12 @@ public final class CommandRunner {
         CommandLine kubectl = commands.getSubcommands().get("kubectl");
         if (kubectl != null) {
             kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
+            kubectl.setUnmatchedOptionsArePositionalParams(true);
         }
         if (name.equals("at")) {
             commands.setExpandAtFiles(false); // @FILE is an argument of the command that it runs
         }
-        return commands.setUnmatchedOptionsArePositionalParams(false)
-                .setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
+        return commands.setExecutionExceptionHandler((failure, command, parsed) -> failed(failure, command.getErr()));
     }
 
     /** Adds the option --help to every command. */

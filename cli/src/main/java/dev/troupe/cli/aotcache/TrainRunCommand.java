@@ -3,10 +3,11 @@ package dev.troupe.cli.aotcache;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Failures;
+import dev.troupe.cli.local.LoopbackNode;
 import dev.troupe.client.CommandRunner;
+import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import dev.troupe.server.NodeServer;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -60,7 +60,7 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
         workload.pods();
         second.stop();
         workload.scheduling();
-        TrainingLog.run(directory, directory.resolve("train-1/node"));
+        TrainingLog.run(directory, directory.resolve("train-1/pki"));
         TrainingClasses.load(directory);
         node.stop();
         return 0;
@@ -78,14 +78,7 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
 
     private NodeServer start(int number, Pki identities, Map<String, String> database) throws Exception {
         String name = "train-" + number;
-        NodeIdentity.open(
-                directory.resolve(name).resolve("node"),
-                identities.authority(),
-                name,
-                List.of("127.0.0.1"),
-                NodeIdentity.Role.CONTROL,
-                Instant.now());
-        Map<String, Object> settings = settings(name, directory.resolve(name));
+        Map<String, Object> settings = settings(name, identities);
         settings.put("troupe.machine.pod-subnet", "10.17." + number + ".0/24");
         settings.putAll(database);
         return NodeServer.start(ConfigFactory.parseMap(settings)
@@ -93,26 +86,8 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
                 .resolve());
     }
 
-    private Map<String, Object> settings(String name, Path own) {
-        Map<String, Object> settings = new HashMap<>();
-        settings.put("troupe.machine.name", name);
-        settings.put("troupe.machine.address", "127.0.0.1");
-        settings.put("troupe.machine.data", own.toString());
-        settings.put("troupe.machine.pki", directory.resolve("pki").toString());
-        settings.put("troupe.machine.ready-file", own.resolve("ready").toString());
-        settings.put("troupe.machine.runtime", "simulated");
-        settings.put("troupe.machine.network-name", "train");
-        settings.put("troupe.node.name", name);
-        settings.put("troupe.node.addresses", List.of("127.0.0.1"));
-        settings.put("troupe.node.state-directory", own.resolve("pods").toString());
-        settings.put("troupe.node.log-directory", own.resolve("logs").toString());
-        settings.put("troupe.node.cgroup-root", "");
-        settings.put("troupe.cluster.tls.directory", own.resolve("node").toString());
-        settings.put("pekko.cluster.roles", List.of("control", "worker", "name-" + name));
-        settings.put("troupe.api.host", "127.0.0.1");
-        settings.put("troupe.api.port", 0);
-        settings.put("troupe.node-access.port", 0);
-        settings.put("pekko.remote.artery.canonical.port", 0);
+    private Map<String, Object> settings(String name, Pki identities) throws IOException {
+        Map<String, Object> settings = LoopbackNode.prepare(ClusterDirectory.of(directory), name, identities);
         settings.put("pekko.coordinated-shutdown.exit-jvm", "off");
         // Both nodes are in this JVM: silence only means that the machine is busy.
         settings.put("pekko.cluster.failure-detector.acceptable-heartbeat-pause", "1h");
@@ -121,9 +96,6 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
         for (String path : List.of("failure-detector.implementation-class", "downing-provider-class")) {
             settings.put("troupe.cluster.with-embedded-database.pekko.cluster." + path, usual.getString(path));
         }
-        settings.put(
-                "troupe.persistence.embedded.directory",
-                directory.resolve("database").toString());
         settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
         return settings;
     }

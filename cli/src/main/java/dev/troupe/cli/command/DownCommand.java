@@ -1,6 +1,7 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.RootlessCluster;
 import dev.troupe.client.command.DirectoryOption;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -19,6 +20,14 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        RootlessCluster rootless = new RootlessCluster(where.directory());
+        if (rootless.exists()) {
+            rootless.down();
+            if (purge) {
+                rootless.purge();
+            }
+            return 0;
+        }
         LocalCluster cluster = new LocalCluster(where.directory(), System.err::println);
         cluster.down();
         if (purge && where.directory().hasOtherFiles()) {

@@ -11,6 +11,7 @@ import dev.troupe.client.history.HistoryQuery;
 import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.process.ThisUser;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public final class ForkCommand implements Callable<Integer> {
         if (Files.exists(directory.root())) {
             throw new IllegalArgumentException(directory.root() + " exists; name a new directory");
         }
-        boolean isRoot = "root".equals(System.getProperty("user.name"));
+        boolean isRoot = ThisUser.isRoot();
         if (!isRoot) {
             UnprivilegedFork.check();
         }

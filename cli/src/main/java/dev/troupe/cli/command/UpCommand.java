@@ -2,9 +2,13 @@ package dev.troupe.cli.command;
 
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
+import dev.troupe.cli.local.RootlessCluster;
 import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.process.Installation;
+import dev.troupe.host.process.ThisUser;
+import dev.troupe.kubectl.KubectlProgram;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import java.io.IOException;
@@ -23,6 +27,7 @@ import picocli.CommandLine.Option;
 public final class UpCommand implements Callable<Integer> {
     private static final double MILLIS_PER_SECOND = 1000.0;
     private static final int MOST_NODES = 20;
+    private static final String SIMULATED = "simulated";
 
     @Mixin
     private DirectoryOption where = new DirectoryOption();
@@ -39,7 +44,9 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private LocalDatabaseOptions database = new LocalDatabaseOptions();
 
-    @Option(names = "--runtime", description = "containerd or simulated (default: containerd).")
+    @Option(
+            names = "--runtime",
+            description = "containerd, or simulated, which runs no container and needs no root (default: containerd).")
     private @Nullable String runtime;
 
     @Option(names = "--isolated", description = "No outside access: pods and image pulls reach only this cluster.")
@@ -86,21 +93,51 @@ public final class UpCommand implements Callable<Integer> {
     private NetworkPartOptions parts = new NetworkPartOptions();
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         Instant start = Instant.now();
         ClusterDirectory directory = where.directory();
-        LocalCluster cluster = new LocalCluster(directory, System.err::println);
-        LocalCluster.Spec spec = spec(cluster.state().map(LocalCluster.Spec::of).orElse(null));
-        HostCheck.check(spec.runtime()).forEach(System.err::println);
-        cluster.up(spec, () -> switchRegistry(directory));
+        LocalCluster.Spec spec = ThisUser.isRoot() ? upAsRoot(directory) : upWithoutRoot(directory);
         double seconds = Duration.between(start, Instant.now()).toMillis() / MILLIS_PER_SECOND;
         System.out.printf(
-                "The cluster is ready (%.1f s).%n  export KUBECONFIG=%s%n  kubectl get nodes%n",
-                seconds, directory.kubeconfig());
+                "The cluster is ready (%.1f s).%n  export KUBECONFIG=%s%n  %s get nodes%n",
+                seconds, directory.kubeconfig(), kubectl(directory));
+        if (spec.runtime().equals(SIMULATED)) {
+            System.out.println(
+                    "No container runs in it: pods are only simulated, and nothing answers at their addresses.");
+        }
         if (spec.network().disabled().contains(NetworkPart.POD_NETWORK.text())) {
             System.out.println("Its nodes are NotReady until they have a network plugin.");
         }
         return 0;
+    }
+
+    private LocalCluster.Spec upAsRoot(ClusterDirectory directory) {
+        if (new RootlessCluster(directory).exists()) {
+            throw new IllegalArgumentException("the cluster in " + directory.root()
+                    + " was made without root; remove it with troupe down --purge, or name a new directory with --dir");
+        }
+        LocalCluster cluster = new LocalCluster(directory, System.err::println);
+        LocalCluster.Spec spec = spec(cluster.state().map(LocalCluster.Spec::of).orElse(null));
+        HostCheck.check(spec.runtime()).forEach(System.err::println);
+        cluster.up(spec, () -> switchRegistry(directory));
+        return spec;
+    }
+
+    private LocalCluster.Spec upWithoutRoot(ClusterDirectory directory) throws IOException {
+        LocalCluster.Spec spec = spec(null);
+        if (registry || !spec.equals(new LocalCluster.Spec(1, "embedded", SIMULATED, isolated))) {
+            throw new IllegalArgumentException("such a cluster needs root, so run this with sudo. Without root,"
+                    + " troupe up --runtime simulated starts one node with default options, and runs no container");
+        }
+        new RootlessCluster(directory).up(System.err::println);
+        return spec;
+    }
+
+    private String kubectl(ClusterDirectory directory) {
+        return KubectlProgram.isInstalled()
+                ? "kubectl"
+                : Installation.current().home().resolve("troupe") + " kubectl"
+                        + (where.isGiven() ? " --dir " + directory.root() : "");
     }
 
     private void switchRegistry(ClusterDirectory directory) {
@@ -126,7 +163,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         String where = database.url(existing == null ? "embedded" : existing.database());
         String containers = orElse(runtime, existing == null ? "containerd" : existing.runtime());
-        if (!Set.of("containerd", "simulated").contains(containers)) {
+        if (!Set.of("containerd", SIMULATED).contains(containers)) {
             throw new IllegalArgumentException("--runtime " + containers + ": must be containerd or simulated");
         }
         return new LocalCluster.Spec(

@@ -143,7 +143,7 @@ public final class LocalCluster {
                 .forEach(configure(cluster, networkBridge, Objects.requireNonNull(pki.get()))
                         .andThen(start(cluster, networkBridge)));
         for (NodeState node : cluster.nodes()) {
-            new NodeStart(directory, new NodeProcess(directory, cluster, node, networkBridge), node, say).await();
+            new NodeProcess(directory, cluster, node, networkBridge).awaitStart(say);
         }
     }
 
@@ -218,7 +218,7 @@ public final class LocalCluster {
             say.accept(node.name() + " waits for a majority of the control nodes");
             return;
         }
-        new NodeStart(directory, new NodeProcess(directory, cluster, node, networkBridge), node, say).await();
+        new NodeProcess(directory, cluster, node, networkBridge).awaitStart(say);
     }
 
     /** A second or fourth control node has no vote. */

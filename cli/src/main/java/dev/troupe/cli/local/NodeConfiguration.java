@@ -29,7 +29,7 @@ final class NodeConfiguration {
      * The nodes share a disk with everything else on this machine. It is often nearly full of other files, and images
      * that were loaded manually cannot be pulled again.
      */
-    private static final Map<String, Object> SHARED_DISK = Map.of(
+    static final Map<String, Object> SHARED_DISK = Map.of(
             "troupe.registry.min-free-percent",
             5,
             "troupe.node.image-gc-high-threshold-percent",
@@ -171,10 +171,13 @@ final class NodeConfiguration {
     }
 
     void write() {
+        write(directory.node(node.name()).resolve("node.conf"), settings());
+    }
+
+    static void write(Path file, Map<String, Object> settings) {
         Map<String, Object> root = new LinkedHashMap<>();
-        settings().forEach((path, value) -> put(root, path, value));
+        settings.forEach((path, value) -> put(root, path, value));
         try {
-            Path file = directory.node(node.name()).resolve("node.conf");
             // It may contain the database's password.
             DurableFiles.write(
                     file,
@@ -184,7 +187,7 @@ final class NodeConfiguration {
                                     .setOriginComments(false)
                                     .setJson(false)));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot write the configuration of " + node.name(), e);
+            throw new UncheckedIOException("cannot write the configuration " + file, e);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** The JVM of one node of a local cluster, in its own network namespace and session. */
 final class NodeProcess {
@@ -55,21 +56,26 @@ final class NodeProcess {
     }
 
     private Optional<ProcessHandle> process(Path file) {
+        return find(file, directory.node(node.name()));
+    }
+
+    /** The process whose pid is in the file, if its command line has this path. */
+    static Optional<ProcessHandle> find(Path file, Path argument) {
         try {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
             long pid = Long.parseLong(Files.readString(file).strip());
-            return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isOurs);
+            return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(process -> has(process, argument));
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }
     }
 
-    private boolean isOurs(ProcessHandle process) {
+    private static boolean has(ProcessHandle process, Path argument) {
         try {
             String commandLine = Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-            return commandLine.contains(directory.node(node.name()).toString());
+            return commandLine.contains(argument.toString());
         } catch (IOException gone) {
             return false;
         }
@@ -81,6 +87,11 @@ final class NodeProcess {
 
     boolean isReady() {
         return running().isPresent() && Files.exists(directory.readyFile(node.name()));
+    }
+
+    /** Returns when the node is Ready. */
+    void awaitStart(Consumer<String> say) {
+        new NodeStart(directory, node.name(), say).await(this::isReady, this::isAttended);
     }
 
     /** Starts the node unless it runs; returns when its JVM has been started. */
@@ -95,24 +106,29 @@ final class NodeProcess {
             Files.deleteIfExists(directory.downFile(node.name()));
             Files.deleteIfExists(directory.pidFile(node.name()));
             Watchdog.write(directory.watchdog());
-            File log = directory.log(node.name()).toFile();
-            Process process = Programs.node(commandLine())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log))
-                    .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
-                    .directory(directory.node(node.name()).toFile())
-                    .start();
+            Process process = spawn(commandLine(), directory, node.name());
             new LocalCgroups(cluster).add(node, process.toHandle());
             ElasticDeadline deadline = ElasticDeadline.after(SPAWN, process.toHandle());
             while (!Files.exists(directory.pidFile(node.name()))) {
                 if (deadline.hasPassed() || !process.isAlive()) {
-                    throw new IllegalStateException("cannot start " + node.name() + "; see " + log);
+                    throw new IllegalStateException(
+                            "cannot start " + node.name() + "; see " + directory.log(node.name()));
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + node.name(), e);
         }
+    }
+
+    static Process spawn(List<String> command, ClusterDirectory directory, String name) throws IOException {
+        return Programs.node(command)
+                .redirectErrorStream(true)
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(directory.log(name).toFile()))
+                .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
+                .directory(directory.node(name).toFile())
+                .start();
     }
 
     private List<String> commandLine() {
@@ -125,16 +141,20 @@ final class NodeProcess {
                 directory.runtimeDirectory(node.name()).toString(),
                 NodeConfiguration.exclusiveDirectory(directory, node).toString(),
                 NodeConfiguration.cgroupRoot(cluster) + "/" + node.name(),
-                cluster.nodes().size() > 1 && !node.worker() ? cluster.apiAddress() : "-",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(JvmOptions.forNode(
-                Path.of(System.getProperty("troupe.home", ".")), cluster.nodes().size()));
+                cluster.nodes().size() > 1 && !node.worker() ? cluster.apiAddress() : "-"));
+        command.addAll(jvm(
+                directory.node(node.name()).resolve("node.conf"),
+                cluster.nodes().size()));
+        return command;
+    }
+
+    /** The command line of a node that is one of so many on this machine. */
+    static List<String> jvm(Path settings, int nodes) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JvmOptions.forNode(Installation.current().home(), nodes));
         command.addAll(List.of(
-                "-cp",
-                Installation.current().classPath(),
-                "dev.troupe.cli.Main",
-                "node-run",
-                directory.node(node.name()).resolve("node.conf").toString()));
+                "-cp", Installation.current().classPath(), "dev.troupe.cli.Main", "node-run", settings.toString()));
         return command;
     }
 
@@ -180,7 +200,7 @@ final class NodeProcess {
         Command.run(List.of("kill", "-" + name, Long.toString(pid)));
     }
 
-    private static void end(ProcessHandle process) {
+    static void end(ProcessHandle process) {
         process.destroyForcibly();
         ProcessExit.await(process, GRACE);
     }

@@ -1,5 +1,6 @@
 package dev.troupe.cli.preflight;
 
+import dev.troupe.host.process.ThisUser;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.service.adapter.PortHolders;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class HostReader {
 
     static HostFacts read(HostProbe questions) {
         return new HostFacts(
-                System.getProperty("user.name", "").equals("root"),
+                ThisUser.isRoot(),
                 Runtime.getRuntime().availableProcessors(),
                 memoryMebibytes(),
                 lines("/proc/swaps").skip(1).map(line -> firstWord(line)).toList(),

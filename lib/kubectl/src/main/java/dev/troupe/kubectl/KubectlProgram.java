@@ -8,6 +8,10 @@ import java.nio.file.Path;
 public final class KubectlProgram {
     private KubectlProgram() {}
 
+    public static boolean isInstalled() {
+        return ProgramDownload.onPath("kubectl") != null;
+    }
+
     /** The program's path. */
     public static Path find() throws IOException, InterruptedException {
         Path installed = ProgramDownload.onPath("kubectl");

@@ -24,15 +24,21 @@ final class ReaderShell {
     private static final Duration REPEAT_AFTER = Duration.ofMillis(500);
 
     private static final String LAUNCHER = """
-            case $1 in up) set -- "$@" --isolated ;; esac
+            case $1 in up) set -- "$@" --isolated ;; kubectl) shift && exec "$LAUNCHER" kubectl --dir "$PWD/.troupe" "$@" ;; esac
             case "$1 $2" in "image make" | "registry run") ;; *) set -- "$@" --dir "$PWD/.troupe" ;; esac
             exec "$LAUNCHER" "$@"
             """;
 
     private final Path directory;
+    private final Path launcher;
 
     ReaderShell(Path directory) throws IOException, InterruptedException {
+        this(directory, HOME.resolve("troupe"));
+    }
+
+    ReaderShell(Path directory, Path launcher) throws IOException, InterruptedException {
         this.directory = directory;
+        this.launcher = launcher;
         script(directory.resolve("troupe"), LAUNCHER);
         script(
                 Files.createDirectory(directory.resolve("bin")).resolve("kubectl"),
@@ -91,7 +97,7 @@ final class ReaderShell {
         variables.merge("PATH", directory + "/bin", (path, first) -> first + ':' + path);
         variables.put("HOME", directory.toString());
         variables.put("JAVA_HOME", System.getProperty("java.home"));
-        variables.put("LAUNCHER", HOME.resolve("troupe").toString());
+        variables.put("LAUNCHER", launcher.toString());
         variables.put("TROUPE_BUILD", "no");
         Process process = builder.start();
         try {

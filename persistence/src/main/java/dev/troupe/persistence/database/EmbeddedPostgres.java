@@ -139,7 +139,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
         ProcessHandle server = running.get().process();
         // SIGINT is PostgreSQL's fast shutdown: it closes connections, writes a checkpoint and exits.
-        Programs.local("kill", "-INT", Long.toString(server.pid())).start();
+        // The shell sends it, because a minimal system has no program kill.
+        Programs.local("sh", "-c", "kill -INT " + server.pid()).start();
         awaitEnd(server);
     }
 

@@ -1,6 +1,7 @@
 package dev.troupe.persistence.database;
 
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.host.process.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -18,7 +19,7 @@ final class SystemUser {
 
     SystemUser(String name) {
         this.name = name;
-        this.switches = "root".equals(System.getProperty("user.name"));
+        this.switches = ThisUser.isRoot();
     }
 
     /**

@@ -1,0 +1,60 @@
+package dev.troupe.cli.local;
+
+import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.pki.NodeIdentity;
+import dev.troupe.pki.Pki;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A control node that simulates containers and listens only on the loopback. It changes nothing outside its directory. */
+public final class LoopbackNode {
+    public static final String ADDRESS = "127.0.0.1";
+
+    private LoopbackNode() {}
+
+    /** Writes the node's certificate, and returns its settings by path, with any free ports. */
+    public static Map<String, Object> prepare(ClusterDirectory directory, String name, Pki pki) throws IOException {
+        Path own = directory.node(name);
+        NodeIdentity.open(
+                directory.nodePki(name),
+                pki.authority(),
+                name,
+                List.of(ADDRESS),
+                NodeIdentity.Role.CONTROL,
+                Instant.now());
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("troupe.machine.name", name);
+        settings.put("troupe.machine.address", ADDRESS);
+        settings.put("troupe.machine.data", own.toString());
+        settings.put("troupe.machine.pki", directory.pki().toString());
+        settings.put("troupe.machine.ready-file", directory.readyFile(name).toString());
+        settings.put("troupe.machine.runtime", "simulated");
+        settings.put("troupe.machine.network-name", "loopback");
+        settings.put("troupe.machine.pod-subnet", LocalNetwork.USUAL.podSubnet(1));
+        settings.put("troupe.node.name", name);
+        settings.put("troupe.node.addresses", List.of(ADDRESS));
+        settings.put("troupe.node.state-directory", own.resolve("pods").toString());
+        settings.put("troupe.node.log-directory", own.resolve("logs").toString());
+        settings.put("troupe.node.cgroup-root", "");
+        settings.put("troupe.cluster.tls.directory", directory.nodePki(name).toString());
+        settings.put("pekko.cluster.roles", List.of("control", "worker", "name-" + name));
+        settings.put("troupe.api.host", ADDRESS);
+        settings.put("troupe.api.port", 0);
+        settings.put("troupe.node-access.port", 0);
+        settings.put("pekko.remote.artery.canonical.port", 0);
+        settings.put(
+                "troupe.persistence.embedded.directory", database(directory).toString());
+        settings.put(
+                "troupe.persistence.embedded.binaries",
+                directory.root().resolve("postgresql").toString());
+        return settings;
+    }
+
+    static Path database(ClusterDirectory directory) {
+        return directory.root().resolve("database");
+    }
+}
