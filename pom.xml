@@ -8,6 +8,13 @@
   <name>Troupe</name>
   <description>A container orchestrator that speaks Kubernetes' API and is built, inside, from actors.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+
   <modules>
     <module>tools/schema-generator</module>
     <module>lib/api</module>
@@ -656,6 +663,18 @@
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
         </plugin>
+        <plugin>
+          <!-- packaging/legal/write.sh runs it. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <projectType>application</projectType>
+            <outputFormat>json</outputFormat>
+            <outputReactorProjects>false</outputReactorProjects>
+            <includeProvidedScope>false</includeProvidedScope>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -691,7 +710,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- For "mvn test": the tests without a database, a container runtime or root. "./troupe test" runs all tests. -->
+        <!-- For "mvn test": the tests without a database, a container runtime or root. "./troupe test" runs the others too. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>

@@ -31,6 +31,8 @@ make_program() {
     -exec strip --strip-unneeded {} +
   # The CAs of the build machine stay out. Troupe reads the target machine's bundle, and this store if there is one.
   ln -sf /etc/ssl/certs/java/cacerts "$program/runtime/lib/security/cacerts"
+  say "listing the licences"
+  "$here/legal/write.sh" "$program" "$work/legal"
   chmod -R u+w,go=rX "$program"
   say "preparing the JVM's cache (takes about a minute)"
   "$program/troupe" train || {
@@ -100,7 +102,7 @@ make_deb() {
   mkdir -p "$tree/DEBIAN" "$doc" "$tree/usr/share/lintian/overrides"
   install -m 644 "$here/debian/lintian-overrides" "$tree/usr/share/lintian/overrides/troupe"
   install -m 755 "$here"/debian/{postinst,prerm,postrm} "$tree/DEBIAN/"
-  install -m 644 "$here/debian/copyright" "$doc/"
+  install -m 644 "$program/legal/copyright" "$doc/"
   printf 'troupe (%s) unstable; urgency=medium\n\n  * See https://packages.debian.org or CHANGELOG.md.\n\n -- %s  %s\n' "$version" "$maintainer" "$(date -R)" |
     gzip -9n >"$doc/changelog.gz"
   sed -e "s|@VERSION@|$version|; s|@ARCHITECTURE@|$architecture|; s|@MAINTAINER@|$maintainer|" \
@@ -110,12 +112,14 @@ make_deb() {
 }
 
 make_rpm() {
-  local tree=$work/rpm
+  local tree=$work/rpm licences
+  licences=$(jq -r '[.components[].licenses[0].expression | if contains(" ") then "(\(.))" else . end] | unique | join(" AND ")' \
+    "$program/legal/sbom.cdx.json")
   cp -al "$work/system" "$tree"
   cp -al "$program" "$tree/usr/lib/troupe"
   ln -sf /etc/pki/java/cacerts "$tree/usr/lib/troupe/runtime/lib/security/cacerts"
   rpmbuild -bb --quiet --define "_topdir $work/rpmbuild" --define "_rpmdir $dist" --define '_rpmfilename %{name}-%{version}-%{release}.%{arch}.rpm' \
-    --define "version $version" --define "tree $tree" "$here/troupe.spec"
+    --define "version $version" --define "tree $tree" --define "licences $licences" "$here/troupe.spec"
 }
 
 version=$("$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$(echo "$root"/cli/target/cli-*.jar)" dev.troupe.cli.Main --version)
@@ -140,7 +144,7 @@ umask 022
 make_program
 make_system_files "$work/system"
 make_archive
-"$here/client/package.sh" "$version" "$dist"
+"$here/client/package.sh" "$version" "$dist" "$work/legal"
 if command -v dpkg-deb >/dev/null; then make_deb; fi
 if command -v rpmbuild >/dev/null; then make_rpm; fi
 ls -sh1 "$dist" >&2

@@ -3,7 +3,7 @@ Name: troupe
 Version: %{version}
 Release: 1
 Summary: Container orchestrator with the API of Kubernetes
-License: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0
+License: %{licences}
 AutoReqProv: no
 Requires: bash, systemd, containerd, (crun or runc), containernetworking-plugins, nftables, conntrack-tools, iproute
 Requires: util-linux, kmod, procps-ng, catatonit, ca-certificates

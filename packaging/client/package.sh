@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Creates the archive of the client alone, which is the same for all architectures. ../package.sh runs this script.
 #
-#   package.sh VERSION FOLDER
+#   package.sh VERSION FOLDER WORK     WORK is that of ../legal/write.sh
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$here/../..
@@ -16,4 +16,5 @@ install -m 755 "$here/troupe" "$work/$name/"
 install -m 644 "$root/LICENSE" "$work/$name/"
 ln -s troupe "$work/$name/kubectl-troupe"
 install -m 644 "$root/client/target/client-$jars.jar" "$root"/client/target/lib/*.jar "$work/$name/lib/"
+"$here/../legal/write.sh" "$work/$name" "$3"
 tar -C "$work" --owner=0 --group=0 -czf "$dist/$name.tar.gz" "$name"
