@@ -1,33 +1,18 @@
 # shellcheck shell=bash
-# The launcher's functions for checkouts: they find a JDK, install missing host packages, build Troupe and run the
-# commands for developers. `troupe` reads this file.
-jdk_wanted=25
-last_release=2583d08179a7264be8ccac24bb85365c67eeeb63
+# The launcher's functions for checkouts: they build Troupe and run the commands for developers. `troupe` reads this file.
 target=${root:?}/cli/target
 java=() # set by the launcher's prepare
+
+# shellcheck source=packaging/host.sh
+. "$root/packaging/host.sh"
 
 # Each build copies the program to a new folder, and this link points to the newest one. So a build never changes the
 # files of a running command or node.
 newest_program() { readlink -m "$target/program"; }
 program=$(newest_program)
+has_program() { compgen -G "$program/cli-*.jar" >/dev/null; }
 
-is_wanted_jdk() { [ -x "$1/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${jdk_wanted}[.\"]" "$1/release"; }
-
-# TROUPE_JDKS replaces the default search paths; it may contain wildcards.
-find_jdk() {
-  local home
-  for home in "${JAVA_HOME:-}" "${JDK_25:-}" ${TROUPE_JDKS-/usr/lib/jvm/* /opt/java/* /opt/jdk*} "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/*; do
-    if [ -n "$home" ] && is_wanted_jdk "$home"; then
-      readlink -f "$home"
-      return
-    fi
-  done
-  die "no JDK $jdk_wanted found. Looked at JAVA_HOME and in /usr/lib/jvm, /opt, ~/.sdkman and ~/.jdks.
-        Install one (for instance Temurin $jdk_wanted) or set JAVA_HOME to it."
-}
-
-# Programs, with their packages in Debian and Ubuntu, and in Fedora. Existing programs are not installed again, because
-# Docker's containerd.io also contains containerd and runc, and conflicts with Debian's packages.
+# Programs, with their packages in Debian and Ubuntu, and in Fedora.
 runtime_programs='containerd containerd containerd
 runc runc runc
 crun crun crun
@@ -36,83 +21,44 @@ nft nftables nftables
 conntrack conntrack conntrack-tools
 ip iproute2 iproute
 nsenter util-linux util-linux
+kill procps util-linux
+sysctl procps procps-ng
+modprobe kmod kmod
+mkfs.ext4 e2fsprogs e2fsprogs
 catatonit catatonit catatonit'
 wireguard_programs='wg wireguard-tools wireguard-tools
 wireguard-go wireguard-go wireguard-go'
 volume_programs='mkfs.xfs xfsprogs xfsprogs'
 image_programs='busybox busybox-static busybox'
-lint_programs='npm npm nodejs-npm
-shellcheck shellcheck ShellCheck
-shfmt shfmt shfmt'
-test_programs="$image_programs
-strace strace strace
-mkfs.ext4 e2fsprogs e2fsprogs
-$volume_programs
-restic restic restic
-git git git
-curl curl curl
-dpkg-deb dpkg dpkg
-wrk wrk wrk
-chromium chromium chromium
-$lint_programs
-systemd-nspawn systemd-container systemd-container
-iptables-legacy iptables iptables-legacy
-pgbouncer pgbouncer pgbouncer
-$wireguard_programs
-tcpdump tcpdump tcpdump
-pebble pebble pebble
-skopeo skopeo skopeo
-bird bird2 bird
-gobgpd gobgpd golang-github-osrg-gobgp
-prometheus prometheus golang-github-prometheus"
-
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor
+jq jq jq
+unzip unzip unzip
 strip binutils binutils'
 
-# Also searches folders outside a user's PATH, and the folders for plugins and helpers.
-is_there() {
-  local folder
-  for folder in ${PATH//:/ } /usr/local/{sbin,bin} /usr/{sbin,bin} /{sbin,bin} /opt/cni/bin /usr/{lib,libexec}/cni /usr/libexec/{catatonit,podman}; do
-    [ -x "$folder/$1" ] || continue
-    # Debian has a second busybox, which needs libraries that an image lacks.
-    [ "$1" = busybox ] && grep -q /ld-linux "$folder/$1" || return 0
-  done
-  return 1
-}
+# shellcheck source=packaging/tests.sh
+. "$root/packaging/tests.sh"
 
-# Only for distributions whose package names are listed above.
-package_manager() {
-  if command -v apt-get >/dev/null; then echo apt; elif grep -qs '^ID=fedora$' /etc/os-release; then echo dnf; fi
-}
-
-# require PROGRAMS: installs the packages of missing programs.
-require() {
-  local manager programs=() packages=() program debian fedora log
-  manager=$(package_manager)
-  while read -r program debian fedora; do
-    is_there "$program" && continue
-    programs+=("$program")
-    if [ "$manager" = dnf ]; then packages+=("$fedora"); else packages+=("$debian"); fi
-  done <<<"$1"
-  [ ${#programs[@]} -gt 0 ] || return 0
-  [ -n "$manager" ] || die "these programs are missing: ${programs[*]}. Install them with your package manager."
-  [ "$(id -u)" = 0 ] || die "these host packages are missing: ${packages[*]}. Run this once as root, or install them."
-  say "installing host packages: ${packages[*]}"
-  log=$(mktemp)
-  "install_with_$manager" "${packages[@]}" >"$log" 2>&1 || {
-    tail -n 20 "$log" >&2
-    die "could not install: ${packages[*]}; see $log"
+# maven ARGUMENT…: shows the progress, and the errors of a failure. The whole output goes to a file.
+maven() {
+  local log=$target/troupe-build.log
+  provide_maven
+  mkdir -p "$target"
+  (cd "$root" && mvn -B "$@") 2>&1 | tee "$log" | show_build || {
+    { grep ERROR "$log" || tail "$log"; } | sed -n 1,40p >&2
+    die "Maven has failed; see $log"
   }
-  rm "$log"
 }
 
-install_with_apt() {
-  apt-get install -y --no-install-recommends "$@" || { apt-get update && apt-get install -y --no-install-recommends "$@"; }
+show_build() {
+  local line downloads=0 begun=0 building='Building ([^ ]+) .*\[[0-9]+/([0-9]+)\]'
+  while read -r line; do
+    if [[ $line =~ $building ]]; then
+      progress "module $((++begun)) of ${BASH_REMATCH[2]}: ${BASH_REMATCH[1]}"
+    elif [[ $line == *'Downloaded from'* ]] && ((++downloads % 100 == 0)); then
+      progress "$downloads files downloaded"
+    fi
+  done
 }
-
-install_with_dnf() { dnf install -y --setopt=install_weak_deps=False "$@"; }
-
-maven() { (cd "$root" && mvn -B "$@"); }
 
 # TROUPE_BUILD=no runs the existing build, even if sources have changed.
 is_built() {
@@ -126,12 +72,18 @@ is_built() {
 build() {
   local module=${1:-cli}
   is_built "$module" || one_at_a_time compile "$module"
-  [ "${TROUPE_BUILD:-}" != no ] || compgen -G "$program/cli-*.jar" >/dev/null ||
+  [ "${TROUPE_BUILD:-}" != no ] || has_program ||
     die "this checkout has no build, and TROUPE_BUILD=no forbids one. Run $root/troupe status once without it."
+}
+
+check_checkout() {
+  [[ -w $root && (! -e $target || -w $target) ]] ||
+    die "Troupe must be built, but you cannot write to $target. Make a clone of your own."
 }
 
 # Prevents two commands from building the same checkout at the same time.
 one_at_a_time() {
+  check_checkout
   mkdir -p "$target"
   exec 9>"$target/build.lock"
   flock 9
@@ -143,15 +95,12 @@ one_at_a_time() {
 remove_jars() { rm -rf "${target:?}/lib" "$target"/cli-*.jar "$root/client/target/lib"; }
 
 compile() {
-  local module=$1 log=$target/troupe-build.log
+  local module=$1
   ! is_built "$module" || return 0 # another command has built it in the meantime
-  command -v mvn >/dev/null || die "Troupe is not built yet, and Maven is not installed."
-  say "building (once; takes a minute or two on a new machine)"
+  provide_maven
+  say "building Troupe; the first build takes about three minutes on two cores"
   remove_jars
-  maven -q package -Dmaven.test.skip=true -pl "cli,$module" -am >"$log" 2>&1 || {
-    grep -E 'ERROR' "$log" | head -n 30 >&2
-    die "the build failed; see $log"
-  }
+  maven -T 1C package -Dmaven.test.skip=true -pl "cli,$module" -am
   publish
   touch "$target/built" "$root/$module/target/built"
 }
@@ -183,95 +132,13 @@ train() {
 make_cache() {
   [ ! -f "$program/trained" ] || return 0
   ensure_user
-  say "preparing the JVM's cache (once after a build; takes about a minute)"
+  say "preparing the JVM's cache (once after a build; takes up to two minutes)"
   prepare dev.troupe.cli.Main
-  if "${java[@]}" train; then
+  if with_progress "still preparing the cache" "${java[@]}" train; then
     touch "$program/trained"
   else
     say "without the JVM's caches, nodes and commands start slowly. The next start tries again, unless TROUPE_CACHE=no is set"
   fi
-}
-
-# shell_files: all shell scripts of the repository, with any file name.
-shell_files() {
-  grep -rlIE --exclude-dir={.git,.troupe,dist,target,node_modules} --exclude={'*.md','*.java'} '^#!(/usr)?/bin/(env )?(ba)?sh' "$root"
-}
-
-lint_shell() {
-  local files
-  mapfile -t files < <(shell_files)
-  shfmt -i 2 -ci -d "${files[@]}" "$root/packaging/checkout.sh" || die "run shfmt -i 2 -ci -w FILE to format the scripts"
-  (cd "$root" && shellcheck -x "${files[@]}")
-}
-
-# The web page: format, linter, types, tests, and whether the committed page is the result of its source.
-check_web_page() {
-  require "$lint_programs"
-  cd "$root/web-page" || exit
-  npm ci --silent --no-audit --no-fund
-  NO_COLOR=1 exec npm run --silent check
-}
-
-# run_tests [--unit | --all] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
-run_tests() {
-  local unit='' options=() argument
-  for argument in "$@"; do
-    case "$argument" in
-      --unit) unit=yes ;;
-      --all | [A-Z]*) ;;
-      *) options+=("$argument") ;;
-    esac
-  done
-  if [ -z "$unit" ]; then
-    if [ "$(id -u)" != 0 ] && [ -n "${CI:-}" ]; then die "the tests need root: they create network namespaces and run containers"; fi
-    require "$runtime_programs"
-    require "$test_programs"
-    require "$package_programs"
-    ensure_user
-  fi
-  compile_tests "${options[@]}"
-  say "running the tests, after $SECONDS s of builds"
-  cd "$root" && exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp tools/test-queue/target/classes dev.troupe.testqueue.Main "$@"
-}
-
-# compile_tests [MAVEN-OPTIONS]: builds all modules with their tests, and writes their class paths.
-compile_tests() {
-  say "compiling"
-  remove_jars
-  maven -q -T 1C package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test-class-path "$@"
-}
-
-# run_lint [MODULE…]: the queue of tests runs this as one of its jobs.
-run_lint() {
-  local modules=("$@")
-  [ "${TROUPE_BUILD:-}" = no ] || compile_tests
-  cd "$root" || exit
-  if [ $# = 0 ]; then
-    require "$lint_programs"
-    say "checking the scripts and the format"
-    lint_shell
-    maven -q spotless:check
-    mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
-  fi
-  say "running Error Prone and NullAway"
-  exec "$JAVA_HOME/bin/java" @tools/lint/jvm.options -cp "tools/lint/target/classes:$(<tools/lint/target/test-class-path)" \
-    dev.troupe.lint.JavaLint "${modules[@]}"
-}
-
-# Builds the release from which ITUpgrade starts, once on each machine.
-build_last_release() {
-  local home=/var/cache/troupe/releases/$last_release
-  if [ ! -f "$home/complete" ]; then
-    git -C "$root" cat-file -e "$last_release" ||
-      die "ITUpgrade starts from the last release, but this checkout lacks its commit $last_release. Run git fetch --unshallow."
-    say "building the last release, once on this machine"
-    rm -rf "$home"
-    mkdir -p "$home"
-    git -C "$root" archive "$last_release" | tar -x -C "$home"
-    sed -i /-Xplugin:ErrorProne/d "$home/pom.xml" # it changes no class, and takes most of the time
-    (cd "$home" && unset TROUPE_BUILD && mvn -B -q -T 1C package -Dmaven.test.skip=true -pl cli -am && ./troupe train && touch complete)
-  fi
-  ln -sfn "$home" "$root/multi-jvm-tests/target/last-release"
 }
 
 run_benchmark() {
@@ -289,6 +156,7 @@ dnsmasq dnsmasq-base dnsmasq'
 
 exec_benchmark() {
   prepare dev.troupe.benchmarks.Main ":$program/consistency-tests:$program/benchmarks"
+  [ "${1:-}" != flow-control ] || java=("${java[@]/TieredStopAtLevel=1/TieredStopAtLevel=4}") # it measures code in this JVM
   exec "${java[@]}" "$@"
 }
 
@@ -305,6 +173,7 @@ make_packages() {
   # A commit changes the version, but no source.
   grep -qsxF "$("$root/packaging/version.sh")" "$root/lib/version/target/classes/dev/troupe/version/version.txt" || rm -f "$target/built"
   build
+  provide_maven
   exec "$root/packaging/package.sh"
 }
 
@@ -313,11 +182,15 @@ tell_usage() {
   case "$1" in
     test)
       cat <<'USAGE'
-Usage: ./troupe test [--unit | --all] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
-Runs the checks and tests, or only some test classes. Needs root.
-  --unit                  runs only the quick tests, which need no root, database or containers
-  --all                   adds machines, the package, the runbooks, faults with a shared database, and new seeds
-  -DexcludedGroups=long   leaves out the tests of random faults, upgrades and the package
+Usage: ./troupe test [OPTIONS] [CLASS[#METHOD]…] [MAVEN-OPTIONS]
+Runs the unit tests and a few tests of clusters, or only the named classes. All but the unit tests need root.
+  --unit           runs only the quick unit tests
+  --group NAME,…   runs only these groups of tools/test-queue/groups.txt. The usual tests are the group "default"
+  --all            runs all groups, except those that start a virtual machine or only measure
+  --changed BASE   adds the groups that the changes since this commit touch
+  --turn N         adds the group whose turn it is at this number
+  --minutes N      limits the estimated time of the groups that --changed and --turn add
+  --list           prints the selection, and runs nothing
 USAGE
       exit
       ;;
@@ -343,10 +216,47 @@ USAGE
       }
       ;;
   esac
-  compgen -G "$program/cli-*.jar" >/dev/null || {
+  has_program || {
     cat "$root/docs/reference/commands.md"
     exit
   }
+}
+
+is_simulated() { case " $* " in *" --runtime simulated "* | *" --runtime=simulated "*) ;; *) return 1 ;; esac }
+
+# check_root WHAT: ends the command unless it can create namespaces.
+check_root() {
+  local refusal otherwise="An ordinary user can run these:
+  ./troupe up --runtime simulated   the API, the controllers, the history and the web page, but no container
+  ./troupe test --unit              the quick unit tests"
+  is_root || die "$1 needs root, so run it with sudo. $otherwise"
+  ! is_there unshare || refusal=$(unshare --net --mount true 2>&1) ||
+    die "$1 needs namespaces, which this system refuses ($refusal). Use a virtual machine or a privileged container. $otherwise"
+}
+
+# check_word WORD: finds a misspelt command or option while there is no program that could.
+check_word() {
+  [ ! -d "$root/cli/src" ] || grep -rqF -e "\"$1\"" "$root"/{cli,client}/src/main/java || {
+    say "there is no command or option $1; ./troupe help lists the commands."
+    exit 2
+  }
+}
+
+# check_command COMMAND…: says what cannot work, before anything is installed or built.
+check_command() {
+  local word
+  [ "$(uname -s)" = Linux ] || die "Troupe runs only on Linux, so use a virtual machine on $(uname -s)."
+  case "$1" in
+    test) check_tests "${@:2}" ;;
+    package) is_root || die "./troupe package starts a database as another user, so run it with sudo." ;;
+    lint | check-web-page | bench | simulate | build-last-release | -*) ;;
+    up)
+      for word in "${@%%=*}"; do has_program || [[ $word != --* ]] || check_word "$word"; done
+      if is_root || ! is_simulated "$@"; then check_root "./troupe up"; fi
+      ;;
+    *) has_program || check_word "$1" ;;
+  esac
+  has_program || check_checkout
 }
 
 # in_checkout COMMAND…: runs a command for developers and exits, or prepares the program for other commands.
@@ -354,26 +264,37 @@ in_checkout() {
   local command=${1:-help}
   if [ "$command" = help ] || asks_for_help "$@"; then
     tell_usage "$command"
-    JAVA_HOME=$(find_jdk)
+    provide_jdk
     [ "$command" != bench ] || exec_benchmark "${@:2}"
     return
   fi
-  JAVA_HOME=$(find_jdk)
-  export JAVA_HOME
-  shift || true
+  check_command "$@"
+  provide_jdk
+  shift
   case "$command" in
-    test) run_tests "$@" ;;
+    test) run_tests ;;
     lint) run_lint "$@" ;;
     check-web-page) check_web_page ;;
     bench) run_benchmark "$@" ;;
     simulate) run_simulator "$@" ;;
     package) make_packages ;;
-    up | kube | init | join | rejoin)
+    up)
+      if is_root; then
+        require "$runtime_programs"
+        (require "$volume_programs") || say "going on without xfsprogs, which copies of volumes need"
+      fi
+      build
+      ! is_root || train
+      ;;
+    kube | init | join | rejoin)
       # For init and join, the administrator installs the packages. The preflight checks report missing ones.
-      case "$command" in up | kube) require "$runtime_programs" ;; esac
-      [ "$command" != up ] || (require "$volume_programs") || say "going on without xfsprogs, which copies of volumes need"
+      [ "$command" != kube ] || require "$runtime_programs"
       build
       case " $* " in *" --dry-run "*) ;; *) train ;; esac
+      ;;
+    kubectl)
+      command -v kubectl >/dev/null || provide_kubectl
+      build
       ;;
     image)
       [ "${1:-}" != make ] || require "$image_programs"

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @OwnCluster
 @Isolated(Machines.NAMES)
-@Tag("all")
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ITMachines {

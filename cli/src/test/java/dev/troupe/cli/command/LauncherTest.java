@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,9 +40,11 @@ class LauncherTest {
     @BeforeEach
     void copy() throws IOException {
         Files.createDirectories(checkout.resolve("packaging"));
-        for (String script : List.of("troupe", "packaging/checkout.sh")) {
+        for (String script : List.of("troupe", "packaging/checkout.sh", "packaging/host.sh", "packaging/tests.sh")) {
             Files.copy(Path.of("..", script), checkout.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
+        // Root may have downloaded a JDK on this machine.
+        Files.writeString(checkout.resolve("packaging/host.sh"), "tools=$HOME\n", StandardOpenOption.APPEND);
         Files.createDirectories(checkout.resolve("cli/target/program"));
         Files.createDirectories(checkout.resolve("home"));
         writeClassPath(checkout.resolve("cli/target/program/cli-0.jar"));
@@ -149,56 +152,6 @@ class LauncherTest {
         Result refused = troupe(Map.of("JAVA_HOME", ""), "test");
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err()).startsWith("Unmatched argument at index 0: 'test'");
-    }
-
-    /** On a machine without the commands in "missing", where nothing is really installed. */
-    private Result require(String missing, String manager) throws Exception {
-        Files.writeString(checkout.resolve("troupe"), """
-            #!/usr/bin/env bash
-            root=$(dirname "$0")
-            say() { echo "$*" >&2; }
-            die() { say "$*"; exit 1; }
-            id() { echo 0; }
-            . "$root/packaging/checkout.sh"
-            is_there() { case " $missing " in *" $1 "*) return 1 ;; esac; }
-            package_manager() { echo "$known"; }
-            install_with_apt() { say "apt: $*"; return 1; }
-            install_with_dnf() { say "dnf: $*"; return 1; }
-            require "$runtime_programs"
-            """);
-        return troupe(Map.of("missing", missing, "known", manager, "TMPDIR", checkout.toString()));
-    }
-
-    @Test
-    void installsOnlyWhatIsMissingByTheDistributionsNames() throws Exception {
-        assertThat(require("", "apt").exitCode()).isZero();
-        assertThat(require("crun host-local conntrack", "apt").err())
-                .contains("apt: crun containernetworking-plugins conntrack\n");
-        assertThat(require("conntrack ip", "dnf").err()).contains("dnf: conntrack-tools iproute\n");
-        assertThat(require("runc catatonit", "").err())
-                .isEqualTo("these programs are missing: runc catatonit. Install them with your package manager.\n");
-    }
-
-    /** Others may write to /tmp too, and packages are installed as root. */
-    @Test
-    void writesToNoFileWhoseNameOthersCanGuess() throws Exception {
-        Path foreign = Files.writeString(checkout.resolve("foreign"), "as it was");
-        Files.createSymbolicLink(checkout.resolve("troupe-packages.log"), foreign);
-        assertThat(require("crun", "apt").err()).contains("apt: crun\n", "could not install: crun");
-        assertThat(foreign).hasContent("as it was");
-    }
-
-    @Test
-    void refusesToTestInCiWithoutRoot() throws Exception {
-        Path id = checkout.resolve("bin/id");
-        Files.createDirectories(id.getParent());
-        Files.writeString(id, "#!/bin/sh\necho 1000\n");
-        assertThat(id.toFile().setExecutable(true)).isTrue();
-        String path = id.getParent() + File.pathSeparator + System.getenv("PATH");
-        Result result = troupe(Map.of("PATH", path, "CI", "true"), "test");
-        assertThat(result.exitCode()).isEqualTo(1);
-        assertThat(result.err())
-                .isEqualTo("troupe: the tests need root: they create network namespaces and run containers\n");
     }
 
     @Test

@@ -48,6 +48,15 @@ final class ProgramDownloadTest {
         assertThat(release.npmPackage()).matches(".+@\\d+\\.\\d+\\.\\d+");
     }
 
+    @Test
+    void theLauncherDownloadsTheSameKubectl() {
+        ProgramRelease release = ProgramRelease.kubectl(Integer.parseInt(KubernetesVersion.MINOR));
+
+        assertThat(Path.of("../../packaging/host.sh"))
+                .content()
+                .contains("kubectl_release=" + release.version() + '.', "kubectl_sha256=" + release.sha256());
+    }
+
     private Path archive(String program) throws IOException {
         ByteArrayOutputStream layer = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(layer)) {

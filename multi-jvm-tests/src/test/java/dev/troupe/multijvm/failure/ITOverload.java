@@ -33,7 +33,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Three control nodes with default settings work beside fifty busy processes, and on full links. */
 @OwnCluster
-@Tag("all")
 @Tag("long")
 @Isolated("it takes all cores")
 @Timeout(value = 60, unit = TimeUnit.MINUTES)

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** As {@link ITChaos}, with nodes that share a database. */
 @OwnCluster
-@Tag("all")
 @Tag("long")
 @Isolated("a node that starves is removed from its cluster, as if it had failed")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)

@@ -15,12 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Logs outlive their pods on a control node and a worker, also beside a pod that logs 50 MB a second. */
-@Tag("all")
 @OwnCluster
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ITKeptLogs {

@@ -6,6 +6,7 @@ import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;
+import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
@@ -15,12 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** skopeo pushes to three control nodes, and a worker's containerd pulls after the one that took the push is gone. */
-@Tag("all")
+@OwnCluster
 class ITRegistry {
     private static final String IMAGE = "troupe.internal/default/shell:1";
 

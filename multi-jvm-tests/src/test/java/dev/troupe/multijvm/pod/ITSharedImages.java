@@ -17,13 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A control node and a worker take images from each other, while the registry answers and after it has stopped. */
-@Tag("all")
 @OwnCluster
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ITSharedImages {

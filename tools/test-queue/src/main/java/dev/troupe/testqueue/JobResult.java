@@ -51,10 +51,9 @@ record JobResult(int passed, int skipped, List<Failed> failures) {
         return factory;
     }
 
-    /** Each check counts as one test. */
     static JobResult ofCommand(TestJob job, Path logs, int exitCode) {
         return exitCode == 0
-                ? new JobResult(TestJob.CHECKS.contains(job) ? 1 : 0, 0, List.of())
+                ? NOTHING
                 : failed("./troupe " + job.name(), "it has ended with exit code " + exitCode, logs);
     }
 

@@ -35,21 +35,29 @@ public final class Main {
         Runtime.getRuntime()
                 .addShutdownHook(
                         new Thread(() -> ProcessHandle.current().children().forEach(JobSession::end)));
-        System.exit(new Main(Path.of("").toAbsolutePath(), System.out).run(TestSelection.of(List.of(args))) ? 0 : 1);
+        System.exit(new Main(Path.of("").toAbsolutePath(), System.out).run(new TestOptions(List.of(args))) ? 0 : 1);
     }
 
     /** Returns whether the tests have passed. */
-    boolean run(TestSelection selection) throws IOException, InterruptedException {
+    boolean run(TestOptions options) throws IOException, InterruptedException {
         List<TestClass> classes = TestClass.all(checkout);
+        List<String> changed = new ArrayList<>();
+        for (String base : options.values("--changed")) {
+            changed.addAll(ChangedFiles.since(checkout, base));
+        }
+        TestSelection selection = TestSelection.of(options, TestGroup.all(checkout), classes, changed);
         if (!selection.unknownAmong(classes).isEmpty()) {
             out.println("no module has the test classes " + selection.unknownAmong(classes));
             return false;
         }
-        List<TestJob> jobs = new ArrayList<>(
-                TestJob.of(classes.stream().filter(selection::includes).toList()));
-        if (selection.includesLint()) {
-            jobs.addAll(0, TestJob.CHECKS);
-        }
+        out.print(selection.describe());
+        return options.has("--list")
+                || run(
+                        selection,
+                        TestJob.of(classes.stream().filter(selection::includes).toList()));
+    }
+
+    private boolean run(TestSelection selection, List<TestJob> jobs) throws IOException, InterruptedException {
         Path logs = Files.createTempDirectory(Files.createDirectories(checkout.resolve("target")), "tests-");
         out.println("The output of the tests goes to " + logs);
         JobQueue queue = new JobQueue(jobs, Runtime.getRuntime().availableProcessors());

@@ -60,8 +60,8 @@ record TestClass(Path module, String name, List<String> annotations) {
         return name.endsWith("Test");
     }
 
-    boolean isIntegrationTest() {
-        return simpleName().startsWith("IT");
+    Path source() {
+        return module.resolve("src/test/java").resolve(name.replace('.', '/') + ".java");
     }
 
     boolean has(String annotation) {

@@ -9,13 +9,6 @@ import java.util.List;
 
 /** Classes of one module that run in one JVM. A job without classes runs the command of {@code ./troupe} that has its name. */
 record TestJob(String name, Load load, List<TestClass> classes) {
-    static final TestJob LINT = new TestJob("lint", Load.BACKGROUND, List.of());
-
-    /** No part of {@link #LINT}, because Vitest and npm have limits in real time, which the lowest priority exceeds. */
-    static final TestJob WEB_PAGE = new TestJob("check-web-page", Load.UNIT, List.of());
-
-    static final List<TestJob> CHECKS = List.of(LINT, WEB_PAGE);
-
     /** The jobs with whole nodes wait for these two, while the tests of the modules use the other cores. */
     static final TestJob TRAINING = new TestJob("train", Load.PREPARATION, List.of());
 
@@ -46,8 +39,10 @@ record TestJob(String name, Load load, List<TestClass> classes) {
         }
 
         static Load of(TestClass test) {
-            if (test.isUnitTest()) {
-                return test.hasTag("background") ? BACKGROUND : UNIT;
+            if (test.hasTag("background")) {
+                return BACKGROUND;
+            } else if (test.isUnitTest()) {
+                return UNIT;
             } else if (test.has("OwnCluster")) {
                 return test.has("Isolated") ? ALONE : OWN_CLUSTER;
             } else if (test.startsNodes()) {

@@ -52,7 +52,7 @@ record TestJvm(Path checkout, TestSelection selection) {
         if (job.startsNodes()) { // its nodes start from the jars, as those of users do
             command.add("-Dtroupe.home=" + checkout);
         }
-        command.addAll(selection.properties());
+        command.addAll(selection.options().properties());
         Path target = job.module().resolve("target");
         String classPath = String.join(
                 File.pathSeparator,
@@ -63,7 +63,7 @@ record TestJvm(Path checkout, TestSelection selection) {
         command.addAll(List.of("-cp", classPath, "org.junit.platform.console.ConsoleLauncher", "execute"));
         command.addAll(
                 List.of("--disable-banner", "--disable-ansi-colors", "--details=testfeed", "--reports-dir=" + logs));
-        command.addAll(selection.filters());
+        command.addAll(selection.filters(job.classes()));
         job.classes().forEach(test -> command.add("--select-class=" + test.name()));
         return command;
     }

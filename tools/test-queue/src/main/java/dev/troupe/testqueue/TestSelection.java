@@ -2,80 +2,92 @@ package dev.troupe.testqueue;
 
 import static java.util.stream.Collectors.joining;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The tests that a command line asks for.
  *
- * @param unit whether only unit tests run
- * @param names each is {@code CLASS} or {@code CLASS#METHOD}, in which {@code *} stands for any text; empty for all tests
- * @param properties {@code -DNAME=VALUE} for the JVMs of the tests
+ * @param known all groups
  */
-record TestSelection(boolean unit, List<String> names, List<String> excludedTags, List<String> properties) {
-    private static final String EXCLUDE = "-DexcludedGroups=";
-
-    /** Ignores other arguments, which are Maven's. */
-    static TestSelection of(List<String> arguments) {
-        boolean unit = arguments.contains("--unit");
-        List<String> names = arguments.stream()
-                .filter(each -> each.matches("[A-Z].*"))
-                .flatMap(each -> Stream.of(each.split(",")))
-                .toList();
-        List<String> excluded = new ArrayList<>();
-        if (unit) {
-            excluded.add("thorough");
-        }
-        if (names.isEmpty() && !arguments.contains("--all")) {
-            excluded.add("all");
-        }
-        arguments.stream()
-                .filter(each -> each.startsWith(EXCLUDE))
-                .forEach(each ->
-                        excluded.addAll(List.of(each.substring(EXCLUDE.length()).split(","))));
+record TestSelection(TestOptions options, List<TestGroup> known, AddedGroups added) {
+    /** @param changed files, relative to the checkout */
+    static TestSelection of(TestOptions options, List<TestGroup> known, List<TestClass> classes, List<String> changed) {
+        int minutes = options.number("--minutes").orElse(Integer.MAX_VALUE);
         return new TestSelection(
-                unit,
-                names,
-                excluded,
-                arguments.stream().filter(each -> each.startsWith("-D")).toList());
+                options, known, AddedGroups.choose(known, classes, changed, options.number("--turn"), minutes));
     }
 
-    boolean includesLint() {
-        return !unit && names.isEmpty();
+    List<TestGroup> groups() {
+        List<String> named = options.values("--group");
+        boolean namesNothing = named.isEmpty() && options.names().isEmpty();
+        return known.stream()
+                .filter(group -> named.contains(group.name())
+                        || added.taken().contains(group)
+                        || namesNothing && runsUnnamed(group))
+                .toList();
+    }
+
+    private boolean runsUnnamed(TestGroup group) {
+        return switch (group.runs()) {
+            case DEFAULT -> true;
+            case CHANGED, ALL -> options.has("--all");
+            case NAMED -> false;
+        };
     }
 
     boolean includes(TestClass test) {
-        return excludedTags.stream().noneMatch(test::hasTag)
-                && (names.isEmpty()
-                        ? test.isUnitTest() || test.isIntegrationTest() && !unit
-                        : names.stream().anyMatch(name -> isNameOf(test, name)));
+        return options.excludedTags().stream().noneMatch(test::hasTag)
+                && patternsFor(test).findAny().isPresent();
+    }
+
+    private Stream<TestPattern> patternsFor(TestClass test) {
+        return Stream.concat(
+                options.names().stream().filter(name -> name.matches(test)),
+                groups().stream()
+                        .filter(_ -> test.isUnitTest() || !options.has("--unit"))
+                        .flatMap(group -> group.patternsFor(test)));
     }
 
     /** The names that none of these classes has. */
-    List<String> unknownAmong(List<TestClass> classes) {
-        return names.stream()
-                .filter(name -> classes.stream().noneMatch(test -> isNameOf(test, name)))
+    List<TestPattern> unknownAmong(List<TestClass> classes) {
+        return options.names().stream()
+                .filter(name -> classes.stream().noneMatch(name::matches))
                 .toList();
     }
 
-    private static boolean isNameOf(TestClass test, String name) {
-        return test.simpleName().matches(regex(name.split("#", 2)[0]));
-    }
-
-    /** The options of JUnit's console launcher that select methods. */
-    List<String> filters() {
+    /** The options of JUnit's console launcher that select the methods of these classes. */
+    List<String> filters(List<TestClass> classes) {
+        List<TestPattern> patterns =
+                classes.stream().flatMap(this::patternsFor).distinct().toList();
         return Stream.concat(
-                        excludedTags.stream().map(tag -> "--exclude-tag=" + tag),
-                        names.stream()
-                                .map(name -> name.split("#", 2))
-                                .map(parts -> "--include-methodname=.*\\." + regex(parts[0]) + "(\\$.*)?#"
-                                        + (parts.length == 1 ? ".*" : regex(parts[1]))))
+                        options.excludedTags().stream().map(tag -> "--exclude-tag=" + tag),
+                        patterns.stream().allMatch(TestPattern::isWhole)
+                                ? Stream.empty()
+                                : patterns.stream().map(TestPattern::filter))
                 .toList();
     }
 
-    private static String regex(String name) {
-        return Stream.of(name.split("\\*", -1)).map(Pattern::quote).collect(joining(".*"));
+    /** The groups that run, and those that do not. */
+    String describe() {
+        List<TestGroup> groups = groups();
+        if (groups.isEmpty() || options.has("--unit")) {
+            return "";
+        }
+        return line("Groups, with estimated minutes", groups.stream())
+                + line(
+                        "Touched, but left out for time",
+                        added.tooLong().stream().filter(group -> !groups.contains(group)))
+                + line(
+                        "Left out",
+                        known.stream()
+                                .filter(group -> !groups.contains(group)
+                                        && !added.tooLong().contains(group)));
+    }
+
+    private static String line(String title, Stream<TestGroup> groups) {
+        String names =
+                groups.map(group -> group.name() + " (" + group.minutes() + ')').collect(joining(", "));
+        return names.isEmpty() ? "" : title + ": " + names + '\n';
     }
 }

@@ -14,31 +14,12 @@ class JobQueueTest {
             test("a", "SlowTest", "@Tag(\"thorough\")"),
             test("a", "ITDisk"),
             test("a", "ITVotes", "@Isolated(\"elections\")"),
-            test("a", "Helper"),
             test("multi-jvm-tests", "ITPods"),
             test("multi-jvm-tests", "ITDrain", "@Isolated"),
-            test("multi-jvm-tests", "ITOwn", "@OwnCluster", "@Tag(\"all\")", "@Tag(\"last-release\")"));
+            test("multi-jvm-tests", "ITOwn", "@OwnCluster", "@Tag(\"last-release\")"));
 
     private static TestClass test(String module, String name, String... annotations) {
         return new TestClass(Path.of(module), "example." + name, List.of(annotations));
-    }
-
-    private static List<TestClass> selected(String... arguments) {
-        return CLASSES.stream()
-                .filter(TestSelection.of(List.of(arguments))::includes)
-                .toList();
-    }
-
-    @Test
-    void eachTierHasItsClasses() {
-        assertThat(selected("--unit")).map(TestClass::simpleName).containsExactly("OneTest", "TwoTest");
-        assertThat(selected()).map(TestClass::simpleName).hasSize(7).doesNotContain("Helper", "ITOwn");
-        assertThat(selected("--all")).map(TestClass::simpleName).hasSize(8).doesNotContain("Helper");
-        assertThat(selected("-DexcludedGroups=long,thorough"))
-                .map(TestClass::simpleName)
-                .hasSize(6)
-                .doesNotContain("SlowTest");
-        assertThat(selected("Helper", "ITO*#starts")).map(TestClass::simpleName).containsExactly("Helper", "ITOwn");
     }
 
     @Test
@@ -75,7 +56,7 @@ class JobQueueTest {
     }
 
     private static List<String> rounds(int cores) {
-        JobQueue queue = new JobQueue(TestJob.of(selected("--all")), cores);
+        JobQueue queue = new JobQueue(TestJob.of(CLASSES), cores);
         List<String> rounds = new ArrayList<>();
         for (List<TestJob> jobs = queue.take(); !jobs.isEmpty(); jobs = queue.take()) {
             assertThat(queue.take()).isEmpty();

@@ -28,14 +28,14 @@ class TestRunTest {
         Files.writeString(
                 Files.createDirectories(module.resolve("target")).resolve("test-class-path"),
                 System.getProperty("java.class.path"));
-        for (String name : List.of("src", "jvm.options")) {
+        for (String name : List.of("src", "jvm.options", "groups.txt")) {
             Files.createSymbolicLink(module.resolve(name), Path.of(name).toAbsolutePath());
         }
     }
 
     private boolean run(String arguments) throws Exception {
         return new Main(checkout, new PrintStream(output, true, UTF_8))
-                .run(TestSelection.of(List.of(arguments.split(" "))));
+                .run(new TestOptions(List.of(arguments.split(" "))));
     }
 
     @Test
@@ -55,16 +55,19 @@ class TestRunTest {
     }
 
     @Test
-    void aFindingOfALinterFailsTheRun() throws Exception {
-        Files.writeString(checkout.resolve("pom.xml"), "");
-        Path launcher = Files.writeString(checkout.resolve("troupe"), "#!/bin/sh\necho \"a finding of $1\"; exit 1\n");
+    void aPreparationThatFailsFailsTheRun() throws Exception {
+        Path module = checkout.resolve("tools/test-queue");
+        Files.delete(module.resolve("src"));
+        Path sources = Files.createDirectories(module.resolve("src/test/java/dev/troupe/testqueue"));
+        Files.writeString(sources.resolve("Specimen.java"), "@Tag(\"last-release\")");
+        Path launcher = Files.writeString(checkout.resolve("troupe"), "#!/bin/sh\necho \"an error of $1\"; exit 1\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
 
-        assertThat(run("--all")).isFalse();
+        assertThat(run("Specimen#passes")).isFalse();
 
         assertThat(output.toString(UTF_8))
-                .contains("a finding of lint", "a finding of check-web-page")
-                .endsWith("\n0 passed, 2 failed\n");
+                .contains("an error of build-last-release")
+                .endsWith("\n1 passed, 1 failed\n");
     }
 
     @ParameterizedTest

@@ -5,37 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.Run;
-import dev.troupe.simulator.Search;
 import dev.troupe.simulator.Simulator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("background")
 class MembersSimulatorTest {
-    private static final int SEEDS = 300;
     private static final long SEED_WITH_FIVE_MACHINES = 12;
 
     private final Simulator simulator = new MembersSimulator();
-
-    @Test
-    void fixedSeedsKeepAllInvariantsAndReachEachRarePath() {
-        List<String> reports = new ArrayList<>();
-        Search search = new Search(simulator, reports::add);
-
-        LongStream.rangeClosed(1, SEEDS).forEach(search::run);
-        LongStream.of(397, 405, 645, 871, 1467, 2203, 2378, 1798633661527L, 1798692036698L)
-                .forEach(search::run); // these have failed once
-
-        assertThat(reports).isEmpty();
-        assertThat(search.reached())
-                .allSatisfy((path, seeds) -> assertThat(seeds).as(path).isPositive());
-    }
 
     @Test
     void oneSeedGivesOneTrace() {

@@ -8,18 +8,15 @@ import dev.troupe.testkit.OwnHeap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the index of 700 pods with ten files each. 100 pods that are replaced daily leave as many in a week. */
-@Tag("all")
-@Tag("thorough")
 @Isolated("It measures the heap of the whole JVM.")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-final class LogArchiveMemoryTest {
+final class ITLogArchiveMemory {
     private static final int PODS = 7 * 100;
     private static final int FILES = 10;
 

@@ -49,13 +49,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The controller with a node's proxy and a real ACME server, which validates through that proxy. */
-@Tag("thorough")
-final class IngressCertificateControllerTest {
+final class ITIngressCertificates {
     private static final CertificateSettings NO_SERVER = CertificateSettings.from(ConfigFactory.load());
     private static final String OWN_CA = "\"troupe.dev/issuer\": \"cluster-ca\"";
     private static final String CERT_MANAGER = "\"cert-manager.io/cluster-issuer\": \"letsencrypt\"";

@@ -3,14 +3,12 @@ package dev.troupe.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tries seeds that no run has tried before. A failure names the command that repeats it. */
-@Tag("all")
-class NewSeedsTest {
+class ITNewSeeds {
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "members", "rollouts", "volumes"})
     void keepAllInvariants(String simulator, @TempDir Path folder) throws Exception {

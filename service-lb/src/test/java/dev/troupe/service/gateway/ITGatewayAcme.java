@@ -14,13 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real ACME server validates a listener's host through the Gateway's own HTTP port. */
-@Tag("thorough")
-final class GatewayAcmeTest {
+final class ITGatewayAcme {
     private static final String HOST = "shop.example.com";
 
     @Test

@@ -12,9 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each JVM has its own order of {@code Set.of}, and its own hash codes of identities. */
-@Tag("thorough")
 @Tag("background")
-class TraceTest {
+class ITTrace {
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "members", "volumes"})
     void oneSeedGivesOneTraceInTwoJvms(String simulator, @TempDir Path folder) throws Exception {

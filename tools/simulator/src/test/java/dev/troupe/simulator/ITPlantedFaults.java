@@ -8,13 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proves the simulators: each fault of {@code planted-faults.yaml} is compiled into the product, and a search must find it. */
-class PlantedFaultsTest {
+class ITPlantedFaults {
     private static final int SECONDS = Integer.getInteger("troupe.planted.seconds", 600);
 
     /**
@@ -50,7 +49,6 @@ class PlantedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    @Tag("all")
     void isFound(Planted fault, @TempDir Path folder) throws Exception {
         Path source = Files.writeString(
                 folder.resolve(fault.source().getFileName()),

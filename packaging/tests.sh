@@ -1,0 +1,144 @@
+# shellcheck shell=bash
+# The commands test, lint and check-web-page. checkout.sh reads this file.
+last_release=2583d08179a7264be8ccac24bb85365c67eeeb63
+
+lint_programs='shellcheck shellcheck ShellCheck
+shfmt shfmt shfmt'
+default_test_programs="${runtime_programs:?}
+${volume_programs:?}
+${image_programs:?}"
+other_test_programs="${package_programs:?}
+${wireguard_programs:?}
+npm npm nodejs-npm
+strace strace strace
+restic restic restic
+git git git
+curl curl curl
+xz xz-utils xz
+dpkg-deb dpkg dpkg
+wrk wrk wrk
+chromium chromium chromium
+systemd-nspawn systemd-container systemd-container
+iptables-legacy iptables iptables-legacy
+pgbouncer pgbouncer pgbouncer
+tcpdump tcpdump tcpdump
+pebble pebble pebble
+skopeo skopeo skopeo
+bird bird2 bird
+gobgpd gobgpd golang-github-osrg-gobgp
+prometheus prometheus golang-github-prometheus"
+
+# shell_files: all shell scripts of the repository, with any file name.
+shell_files() {
+  grep -rlIE --exclude-dir={.git,.troupe,dist,target,node_modules} --exclude={'*.md','*.java'} \
+    '^#!(/usr)?/bin/(env )?(ba)?sh|^# shellcheck shell=' "${root:?}"
+}
+
+lint_shell() {
+  local files
+  mapfile -t files < <(shell_files)
+  shfmt -i 2 -ci -d "${files[@]}" || die "run shfmt -i 2 -ci -w FILE to format the scripts"
+  (cd "$root" && shellcheck -x "${files[@]}")
+}
+
+# The web page: format, linter, types, tests, and whether the committed page is the result of its source.
+check_web_page() {
+  require 'npm npm nodejs-npm'
+  cd "$root/web-page" || exit
+  npm ci --silent --no-audit --no-fund
+  NO_COLOR=1 exec npm run --silent check
+}
+
+# check_tests ARGUMENT…: sorts them into queue_options and maven_options, and sets test_needs to list, unit, default or all.
+check_tests() {
+  local name unit='' more='' list=''
+  queue_options=() maven_options=()
+  while [ $# -gt 0 ]; do
+    case "$1" in --group | --changed | --turn | --minutes) set -- "$1=${2:-}" "${@:3}" ;; esac
+    case "$1" in
+      --*=) die "${1%=} needs a value" ;;
+      --list) list=list ;;
+      --unit) unit=unit ;;
+      --group=default) ;;
+      --group=*)
+        for name in $(tr , ' ' <<<"${1#*=}"); do
+          test_groups | grep -xF -e "$name" >/dev/null || die "there is no group $name, only: $(test_groups | xargs)"
+        done
+        more=all
+        ;;
+      --changed=*)
+        git -C "$root" -c "safe.directory=$root" rev-parse -q --verify "${1#*=}^{commit}" >/dev/null || die "this checkout has no commit ${1#*=}"
+        more=all
+        ;;
+      --turn=*[!0-9]* | --minutes=*[!0-9]*) die "${1%%=*} needs a number, not ${1#*=}" ;;
+      --minutes=*) ;;
+      --all | --turn=*) more=all ;;
+      [[:upper:]]*) if [[ $1, =~ ^([^,#]*Test(#[^,]*)?,)+$ ]]; then unit=unit; else more=all; fi ;;
+      *) maven_options+=("$1") ;;
+    esac
+    queue_options+=("$1")
+    shift
+  done
+  test_needs=${list:-${more:-${unit:-default}}}
+  case "$test_needs" in default | all) check_root "./troupe test" ;; esac
+  check_checkout
+}
+
+test_groups() { sed -n 's/^\[\(.*\)\]$/\1/p' "$root/tools/test-queue/groups.txt"; }
+
+run_tests() {
+  [ "$test_needs" != all ] || require "$other_test_programs" install_without_services
+  case "$test_needs" in
+    list) maven_options+=(-pl tools/test-queue) ;;
+    default | all)
+      require "$default_test_programs" install_without_services
+      provide_kubectl
+      ensure_user
+      ;;
+  esac
+  compile_tests "${maven_options[@]}"
+  [ "$test_needs" = list ] || say "running the tests, after $SECONDS s of set-up and builds"
+  unset TROUPE_BUILD
+  cd "$root" && exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp tools/test-queue/target/classes dev.troupe.testqueue.Main "${queue_options[@]}"
+}
+
+# compile_tests [MAVEN-OPTIONS]: builds all modules with their tests, and writes their class paths.
+compile_tests() {
+  provide_maven
+  [ "${TROUPE_BUILD:-}" != no ] || return 0
+  say "compiling"
+  [ "${test_needs:-}" = list ] || remove_jars
+  maven -T 1C package dependency:build-classpath -DskipTests -Dmdep.outputFile=target/test-class-path "$@"
+}
+
+# run_lint [MODULE…]
+run_lint() {
+  local modules=("$@")
+  [ $# -gt 0 ] || require "$lint_programs"
+  compile_tests
+  cd "$root" || exit
+  if [ $# = 0 ]; then
+    say "checking the scripts and the format"
+    lint_shell
+    maven -q spotless:check
+    mapfile -t modules < <(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml)
+  fi
+  say "running Error Prone and NullAway"
+  exec "$JAVA_HOME/bin/java" @tools/lint/jvm.options -cp "tools/lint/target/classes:$(<tools/lint/target/test-class-path)" \
+    dev.troupe.lint.JavaLint "${modules[@]}"
+}
+
+# Builds the release from which ITUpgrade starts, once on each machine.
+build_last_release() {
+  local home=/var/cache/troupe/releases/$last_release
+  if [ ! -f "$home/complete" ]; then
+    git -C "$root" cat-file -e "$last_release" ||
+      die "ITUpgrade starts from the last release, but this checkout lacks its commit $last_release. Run git fetch --unshallow."
+    say "building the last release, once on this machine"
+    rm -rf "$home"
+    mkdir -p "$home"
+    git -C "$root" archive "$last_release" | tar -x -C "$home"
+    (cd "$home" && unset TROUPE_BUILD && mvn -B -q -T 1C package -Dmaven.test.skip=true -pl cli -am && ./troupe train && touch complete)
+  fi
+  ln -sfn "$home" "$root/multi-jvm-tests/target/last-release"
+}

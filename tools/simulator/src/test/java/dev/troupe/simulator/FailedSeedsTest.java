@@ -1,0 +1,56 @@
+package dev.troupe.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.simulator.cluster.ClusterSimulator;
+import dev.troupe.simulator.cluster.RolloutSimulator;
+import dev.troupe.simulator.cluster.VolumeSimulator;
+import dev.troupe.simulator.members.MembersSimulator;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The seeds that have found a fault keep all invariants. */
+@Tag("background")
+class FailedSeedsTest {
+    /** A controller that spins, and three restorations that revive pods. */
+    static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L);
+
+    static final List<Long> MEMBERS =
+            List.of(397L, 405L, 645L, 871L, 1467L, 2203L, 2378L, 1798633661527L, 1798692036698L);
+
+    /** A move that separates a pod's volumes. */
+    static final List<Long> VOLUMES = List.of(14L);
+
+    /** A restart that counts as the next change, and a change that is blamed for nodes that were cut off. */
+    static final List<Long> ROLLOUTS = List.of(1798744473386L, 1798750968270L);
+
+    @Test
+    void cluster() {
+        assertPass(new ClusterSimulator(), CLUSTER);
+    }
+
+    @Test
+    void members() {
+        assertPass(new MembersSimulator(), MEMBERS);
+    }
+
+    @Test
+    void volumes() {
+        assertPass(new VolumeSimulator(), VOLUMES);
+    }
+
+    @Test
+    void rollouts() {
+        assertPass(new RolloutSimulator(), ROLLOUTS);
+    }
+
+    static Search assertPass(Simulator simulator, List<Long> seeds) {
+        List<String> reports = new ArrayList<>();
+        Search search = new Search(simulator, reports::add);
+        seeds.forEach(search::run);
+        assertThat(reports).isEmpty();
+        return search;
+    }
+}
