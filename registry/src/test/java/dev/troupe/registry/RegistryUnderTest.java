@@ -62,7 +62,12 @@ final class RegistryUnderTest implements AutoCloseable {
     }
 
     Node add() {
-        Node node = new Node(folder.resolve("node-" + UUID.randomUUID()));
+        return add("node-" + UUID.randomUUID());
+    }
+
+    /** @param files the node's folder, which may exist already */
+    Node add(String files) {
+        Node node = new Node(folder.resolve(files));
         nodes.add(node);
         return node;
     }

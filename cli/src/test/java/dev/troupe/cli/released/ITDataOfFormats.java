@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupKey;
 import dev.troupe.backup.Download;
+import dev.troupe.backup.VolumeBackup;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.persistence.Persistence;
@@ -21,22 +22,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The databases, Raft logs and backups of three control nodes of the third release open whole. */
-class ITDataOfFormat3 {
-    private static final StoredData DATA = new StoredData(3);
-
+/** The databases, Raft logs and backups of three control nodes open whole, from the third format on. */
+class ITDataOfFormats {
     private final JournalFolder folder = new JournalFolder();
     private final Path cluster = folder.directory().resolve("cluster");
 
-    @BeforeEach
-    void unpack() throws IOException {
-        DATA.unpack("cluster.tar.xz", Files.createDirectory(cluster));
+    private StoredData unpack(int format) throws IOException {
+        StoredData data = new StoredData(format);
+        data.unpack("cluster.tar.xz", Files.createDirectory(cluster));
         Files.copy(cluster.resolve("pki/ca.key"), folder.key());
+        return data;
     }
 
     @AfterEach
@@ -46,8 +46,9 @@ class ITDataOfFormat3 {
 
     /** The first has founded the journal, and the other has copied it. */
     @ParameterizedTest
-    @ValueSource(strings = {"node-1", "node-3"})
-    void aMemberIsRecoveredFromItsDatabaseAndLog(String node) throws Exception {
+    @CsvSource({"3,node-1,632", "3,node-3,632", "4,node-1,670", "4,node-3,670"})
+    void aMemberIsRecoveredFromItsDatabaseAndLog(int format, String node, long shipped) throws Exception {
+        StoredData data = unpack(format);
         for (String name : List.of("data", "raft", "password")) {
             Files.move(
                     cluster.resolve(node).resolve("database").resolve(name),
@@ -68,18 +69,22 @@ class ITDataOfFormat3 {
             assertThat(recovery.damage()).isEmpty();
             return recovery.run(cluster.resolve("copies"));
         });
-        assertThat(recovered.revision()).as("the last one that was shipped").isGreaterThanOrEqualTo(632);
-        assertWhole();
+        assertThat(recovered.revision()).as("the last one that was shipped").isGreaterThanOrEqualTo(shipped);
+        assertWhole(data);
     }
 
-    @Test
-    void theBackupRestoresWhole() throws Exception {
-        DATA.restoreBackup(folder);
-        assertWhole();
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theBackupRestoresWhole(int format) throws Exception {
+        StoredData data = unpack(format);
+        data.restoreBackup(folder);
+        assertWhole(data);
     }
 
-    @Test
-    void thePlaceRestoresWhole() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void thePlaceRestoresWhole(int format) throws Exception {
+        StoredData data = unpack(format);
         BackupKey key = BackupKey.ofCluster(cluster.resolve("pki"));
         try (Archive archive = new Archive(BackupPlace.of(cluster.resolve("place")), key);
                 Download download = new Download(archive, null)) {
@@ -88,13 +93,27 @@ class ITDataOfFormat3 {
                 Restoration.run(folder.settings(), in, new Restoration.Options(journal.keys(), false, null));
             }
         }
-        assertWhole();
+        assertWhole(data);
     }
 
-    private void assertWhole() throws Exception {
+    @Test
+    void thePlaceHasTheVolume() throws IOException {
+        unpack(4);
+        Path file = folder.directory().resolve("volume");
+        BackupKey key = BackupKey.ofCluster(cluster.resolve("pki"));
+        try (Archive archive = new Archive(BackupPlace.of(cluster.resolve("place")), key)) {
+            List<VolumeBackup> backups = archive.volumes().list();
+            assertThat(backups).extracting(VolumeBackup::claim).containsExactly("default/data");
+            archive.volumes().read(backups.getFirst(), file);
+        }
+        assertThat(Subprocess.output("debugfs", "-R", "cat orders", file.toString()))
+                .contains("one order");
+    }
+
+    private void assertWhole(StoredData data) throws Exception {
         folder.run("", system -> {
             ClusterHistory history = Persistence.get(system).history();
-            DATA.assertShowsTheSame(history);
+            data.assertShowsTheSame(history);
             List<Object> differences = new ArrayList<>();
             history.verify(differences::add);
             assertThat(differences).isEmpty();
