@@ -19,6 +19,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.authentication.oidc.AuthenticationFile;
+import dev.troupe.authentication.oidc.KeyTimeouts;
 import dev.troupe.authentication.oidc.OidcIssuer;
 import dev.troupe.testkit.ManualClock;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Users with tokens of an OpenID Connect issuer, through the API server. */
 final class OidcTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final KeyTimeouts PATIENT = new KeyTimeouts(Duration.ofMinutes(5), Duration.ofMinutes(5));
     private static final String RULES = """
         claimMappings:
           username: {claim: sub, prefix: 'id:'}
@@ -64,7 +66,7 @@ final class OidcTest {
     void start() throws Exception {
         issuer = new OidcIssuer();
         write(OidcIssuer.file(issuer.configuration(RULES)));
-        users = new AuthenticationFile(file(), ServerFixture.ISSUER, clock);
+        users = new AuthenticationFile(file(), ServerFixture.ISSUER, clock, PATIENT);
         server = new ServerFixture(clock, settings -> settings, Kinds.builtIn(), users);
         http = server.client(null);
         awaitUser("alice");
@@ -233,7 +235,7 @@ final class OidcTest {
         try (OidcIssuer hanging = new OidcIssuer()) {
             hanging.hangs = true;
             write(OidcIssuer.file(hanging.configuration(RULES), issuer.configuration(RULES.replace("id:", "new:"))));
-            try (AuthenticationFile both = new AuthenticationFile(file(), ServerFixture.ISSUER, clock)) {
+            try (AuthenticationFile both = new AuthenticationFile(file(), ServerFixture.ISSUER, clock, PATIENT)) {
                 String lost = OidcIssuer.signed(
                         hanging.published.getFirst(),
                         hanging.claims("alice", clock.instant()).build());

@@ -11,6 +11,7 @@ import dev.troupe.testkit.ForwardProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The answers of an issuer that are accepted. */
 class KeyFetchTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
     private OidcIssuer server;
 
     @BeforeEach
@@ -39,21 +42,26 @@ class KeyFetchTest {
     }
 
     private void assertRefused(String cause) {
-        assertThatThrownBy(() -> KeyFetch.keys(server.issuer(), egress(Map.of())))
+        assertThatThrownBy(() -> KeyFetch.keys(server.issuer(), egress(Map.of()), TIMEOUT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(cause);
     }
 
     @Test
+    void theUsualTimeoutsAreThese() {
+        assertThat(KeyTimeouts.USUAL).isEqualTo(new KeyTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5)));
+    }
+
+    @Test
     void findsThePublicKeys() throws Exception {
-        List<JWK> keys = KeyFetch.keys(server.issuer(), egress(Map.of()));
+        List<JWK> keys = KeyFetch.keys(server.issuer(), egress(Map.of()), TIMEOUT);
         assertThat(keys).containsExactly(server.published.getFirst().toPublicJWK());
     }
 
     @Test
     void followsAddressesThatAreNoUris() throws Exception {
         server.keysPath = "/moved/{tenant}";
-        assertThat(KeyFetch.keys(server.issuer(), egress(Map.of()))).hasSize(1);
+        assertThat(KeyFetch.keys(server.issuer(), egress(Map.of()), TIMEOUT)).hasSize(1);
     }
 
     @Test
@@ -66,7 +74,7 @@ class KeyFetchTest {
     void refusesAServerOfAnotherAuthority() {
         Issuer own = server.issuer();
         Issuer publicly = new Issuer(own.url(), own.discoveryUrl(), List.of(), own.audiences());
-        assertThatThrownBy(() -> KeyFetch.keys(publicly, egress(Map.of())))
+        assertThatThrownBy(() -> KeyFetch.keys(publicly, egress(Map.of()), TIMEOUT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("certification path");
     }
@@ -77,7 +85,7 @@ class KeyFetchTest {
         Files.writeString(
                 folder.resolve("ca.pem"), Pem.certificate(own.authorities().getFirst()));
         Issuer publicly = new Issuer(own.url(), own.discoveryUrl(), List.of(), own.audiences());
-        assertThat(KeyFetch.keys(publicly, egress(Map.of("SSL_CERT_DIR", folder.toString()))))
+        assertThat(KeyFetch.keys(publicly, egress(Map.of("SSL_CERT_DIR", folder.toString())), TIMEOUT))
                 .hasSize(1);
     }
 
@@ -85,7 +93,7 @@ class KeyFetchTest {
     void asksTheProxyAndNamesItWhenItRefuses() throws Exception {
         Issuer remote = new Issuer("https://id.test", "https://id.test/keys", List.of(), Set.of());
         try (ForwardProxy proxy = new ForwardProxy()) {
-            assertThatThrownBy(() -> KeyFetch.keys(remote, egress(Map.of("HTTPS_PROXY", proxy.address()))))
+            assertThatThrownBy(() -> KeyFetch.keys(remote, egress(Map.of("HTTPS_PROXY", proxy.address())), TIMEOUT))
                     .hasMessage("https://id.test/keys (through the proxy " + proxy.address() + ") answers 407");
         }
     }

@@ -51,6 +51,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
     private final Path file;
     private final String ownIssuer;
     private final InstantSource clock;
+    private final KeyTimeouts timeouts;
     private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_PAUSE_NANOS);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("authentication-config").factory());
@@ -68,9 +69,15 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
      * @throws IllegalArgumentException if the file cannot be read or is not valid, with the cause
      */
     public AuthenticationFile(Path file, String ownIssuer, InstantSource clock) {
+        this(file, ownIssuer, clock, KeyTimeouts.USUAL);
+    }
+
+    /** The same with other time limits. */
+    public AuthenticationFile(Path file, String ownIssuer, InstantSource clock, KeyTimeouts timeouts) {
         this.file = file;
         this.ownIssuer = ownIssuer;
         this.clock = clock;
+        this.timeouts = timeouts;
         try {
             this.content = read(file);
             this.active = activate(parse(content), List.of());
@@ -109,7 +116,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
                     .map(IssuerTokens::keys)
                     .filter(known -> known.issuer().hasKeysOf(jwt.issuer()))
                     .findFirst()
-                    .orElseGet(() -> new IssuerKeys(jwt.issuer(), clock));
+                    .orElseGet(() -> new IssuerKeys(jwt.issuer(), clock, timeouts));
             issuers.put(jwt.issuer().url(), new IssuerTokens(jwt, keys));
         }
         return new Active(configuration.anonymous(), Map.copyOf(issuers));

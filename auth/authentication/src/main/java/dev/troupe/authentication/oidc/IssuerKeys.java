@@ -34,11 +34,9 @@ final class IssuerKeys {
     /** The interval of fetches for unknown keys, which any client can name. */
     private static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(1);
 
-    /** How long a request waits for a new key. */
-    private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
-
     private final Issuer issuer;
     private final InstantSource clock;
+    private final KeyTimeouts timeouts;
     private final AtomicBoolean fetching = new AtomicBoolean();
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private volatile CompletableFuture<Void> current = first;
@@ -48,9 +46,10 @@ final class IssuerKeys {
     private volatile Instant attemptedAt = Instant.EPOCH;
 
     /** Starts to fetch the keys. */
-    IssuerKeys(Issuer issuer, InstantSource clock) {
+    IssuerKeys(Issuer issuer, InstantSource clock, KeyTimeouts timeouts) {
         this.issuer = issuer;
         this.clock = clock;
+        this.timeouts = timeouts;
         fetch();
     }
 
@@ -79,7 +78,7 @@ final class IssuerKeys {
         CompletableFuture<Void> fetch = current;
         return fetch.isDone()
                 ? null
-                : fetch.copy().completeOnTimeout(null, FETCH_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+                : fetch.copy().completeOnTimeout(null, timeouts.newKey().toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Fetches the keys if that is due; call this every few seconds. */
@@ -105,7 +104,7 @@ final class IssuerKeys {
 
     private void fetchNow(CompletableFuture<Void> ended) {
         try {
-            List<JWK> fetched = KeyFetch.keys(issuer, Egress.ofProcess());
+            List<JWK> fetched = KeyFetch.keys(issuer, Egress.ofProcess(), timeouts.answer());
             if (!fetched.equals(keys) || failing) {
                 LOG.info("{} has {} keys", issuer.url(), fetched.size());
             }

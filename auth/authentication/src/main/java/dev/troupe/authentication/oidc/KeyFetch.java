@@ -25,7 +25,6 @@ import java.util.concurrent.TimeoutException;
 
 /** Fetches an issuer's public keys: its discovery document contains their address. */
 final class KeyFetch {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MOST_BYTES = 1024 * 1024;
     private static final int OK = 200;
     private static final JWKMatcher FOR_SIGNATURES =
@@ -34,15 +33,15 @@ final class KeyFetch {
     private KeyFetch() {}
 
     /**
-     * The current keys. Blocks, at most twice {@link #TIMEOUT}.
+     * The current keys. Blocks, at most twice the timeout.
      *
      * @throws IOException with the cause if the issuer does not answer, or not as expected
      */
-    static List<JWK> keys(Issuer issuer, Egress egress) throws IOException, InterruptedException {
+    static List<JWK> keys(Issuer issuer, Egress egress, Duration timeout) throws IOException, InterruptedException {
         HttpClient client =
-                egress.client(issuer.authorities()).connectTimeout(TIMEOUT).build();
+                egress.client(issuer.authorities()).connectTimeout(timeout).build();
         try {
-            JsonNode discovery = Json.read(get(client, egress, issuer.discoveryUrl()));
+            JsonNode discovery = Json.read(get(client, egress, issuer.discoveryUrl(), timeout));
             String named = Json.text(discovery, "issuer");
             if (!named.equals(issuer.url())) {
                 throw new IOException(issuer.discoveryUrl() + " is the document of another issuer: \"" + named + '"');
@@ -51,7 +50,7 @@ final class KeyFetch {
             if (!address.startsWith("https://")) {
                 throw new IOException(issuer.discoveryUrl() + " has no jwks_uri with https: \"" + address + '"');
             }
-            List<JWK> keys = JWKSet.parse(get(client, egress, address))
+            List<JWK> keys = JWKSet.parse(get(client, egress, address, timeout))
                     .toPublicJWKSet()
                     .filter(FOR_SIGNATURES)
                     .getKeys();
@@ -66,12 +65,12 @@ final class KeyFetch {
         }
     }
 
-    private static String get(HttpClient client, Egress egress, String address)
+    private static String get(HttpClient client, Egress egress, String address, Duration timeout)
             throws IOException, InterruptedException {
         URI url = GoUrl.parse(address).toUri();
         HttpRequest request =
                 egress.request(url).header("Accept", "application/json").build();
-        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         try {
             HttpResponse<String> response = send(client, request, deadlineNanos);
             for (int i = 0;
@@ -86,7 +85,7 @@ final class KeyFetch {
         } catch (ExecutionException e) {
             throw new IOException(egress.describe(url) + ": " + Failures.text(e), e);
         } catch (TimeoutException e) {
-            throw new IOException(egress.describe(url) + " has not answered within " + TIMEOUT.toSeconds() + " s", e);
+            throw new IOException(egress.describe(url) + " has not answered within " + timeout.toSeconds() + " s", e);
         }
     }
 
