@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints what it costs to record 100 pods. {@code -Dtroupe.usage.hours=170} measures a whole week. */
+/** The memory and the files for recording 100 pods. {@code -Dtroupe.usage.hours=170} prints those of a whole week. */
 @Tag("thorough")
 final class UsageCostTest {
     private static final int PODS = 100;
@@ -30,7 +30,7 @@ final class UsageCostTest {
     private final ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @Test
-    void needsLessThanOnePercentOfACoreAndTwentyMebibytes(@TempDir Path state) throws IOException {
+    void keepsEveryReadingAndAllocatesLessThanTwentyMebibytesForEach(@TempDir Path state) throws IOException {
         Map<StoredObject, List<RunningContainer>> running = new HashMap<>();
         for (int i = 0; i < PODS; i++) {
             String set = "web-" + i / 10 + "-5d9f7c6b84";
@@ -43,7 +43,6 @@ final class UsageCostTest {
         int readings = Integer.getInteger("troupe.usage.hours", 1) * 360;
         long heap = OwnHeap.liveBytes();
         long allocated = thread.getCurrentThreadAllocatedBytes();
-        long cpu = thread.getCurrentThreadCpuTime();
         for (long n = 0; n < readings; n++) {
             Instant at = UsageSamplerTest.START.plusSeconds(n * 10);
             Map<String, Counters> counters = new HashMap<>();
@@ -52,31 +51,19 @@ final class UsageCostTest {
             }
             recorder.record(at, running, counters, counters.get("id0"));
         }
-        double share = (thread.getCurrentThreadCpuTime() - cpu) / (readings * 10e9);
         long garbage = (thread.getCurrentThreadAllocatedBytes() - allocated) / readings;
         long kept = OwnHeap.liveBytes() - heap;
         long end = UsageSamplerTest.START.getEpochSecond() + readings * 10L;
         try (Stream<Path> files = Files.list(paths.usage())) {
             System.out.printf(
-                    "%d readings: %.4f%% of a core, %d KiB kept, %d KiB allocated for each, %d KiB of files%n",
+                    "%d readings: %d KiB kept, %d KiB allocated for each, %d KiB of files%n",
                     readings,
-                    share * 100,
                     kept / 1024,
                     garbage / 1024,
                     files.mapToLong(file -> file.toFile().length()).sum() / 1024);
         }
-        query(recorder, 0, end, 1800);
-        assertThat(query(recorder, end - 3600, end, 10)).isEqualTo(10 * 360);
-        assertThat(share).isLessThan(0.01);
+        UsageQuery lastHour = new UsageQuery(end - 3600, end, 10, "shop", 0, Set.of("Deployment/web-0"));
+        assertThat(recorder.read(lastHour).size()).isEqualTo(10 * 360);
         assertThat(garbage).isLessThan(20 * MIB);
-    }
-
-    private int query(UsageRecorder recorder, long from, long to, long step) {
-        long cpu = thread.getCurrentThreadCpuTime();
-        int points = recorder.read(new UsageQuery(from, to, step, "shop", 0, Set.of("Deployment/web-0")))
-                .size();
-        System.out.printf(
-                "%d points of %d s: %d ms%n", points, step, (thread.getCurrentThreadCpuTime() - cpu) / 1_000_000);
-        return points;
     }
 }

@@ -1,6 +1,9 @@
 package dev.troupe.benchmarks;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -10,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A feed of given objects, without a database. */
-final class FixedFeed implements ChangeFeed {
+public final class FixedFeed implements ChangeFeed {
     private final Map<ResourceKey, StoredObject> objects = new LinkedHashMap<>();
     private final List<Subscribed> subscribed = new ArrayList<>();
 
@@ -24,6 +28,23 @@ final class FixedFeed implements ChangeFeed {
 
         @Override
         public void close() {}
+    }
+
+    /** Adds 100 pods on the node {@code n}, ten for each of the Deployments {@code web-0} to {@code web-9} in {@code shop}. */
+    public List<StoredObject> addPods() {
+        String pod = """
+                {"metadata":{"namespace":"shop","name":"%s","uid":"%s","labels":{"pod-template-hash":"5d9f7c6b84"},
+                  "creationTimestamp":"2026-01-01T00:00:00Z",
+                  "ownerReferences":[{"apiVersion":"apps/v1","kind":"ReplicaSet","name":"%s","controller":true}]},
+                 "spec":{"nodeName":"n","containers":[{"name":"c","resources":{"limits":{"cpu":"200m","memory":"1Gi"}}}]},
+                 "status":{"containerStatuses":[{"name":"c","restartCount":0}]}}""";
+        for (int i = 0; i < 100; i++) {
+            String set = "web-" + i / 10 + "-5d9f7c6b84";
+            ResourceKey key = new ResourceKey(Resources.PODS, "shop", set + '-' + i);
+            UUID uid = UUID.nameUUIDFromBytes(new byte[] {(byte) i});
+            add(StoredObject.of(key, (ObjectNode) Json.read(pod.formatted(key.name(), uid, set))));
+        }
+        return list(FeedFilter.of(Resources.PODS)).objects();
     }
 
     void add(StoredObject object) {

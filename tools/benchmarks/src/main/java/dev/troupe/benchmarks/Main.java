@@ -1,6 +1,9 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apiserver.flowcontrol.FlowControlBenchmark;
+import dev.troupe.node.archive.LogSearchBenchmark;
+import dev.troupe.node.usage.UsageBenchmark;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
@@ -45,7 +48,10 @@ import picocli.CommandLine.Command;
             MemoryBenchmark.class,
             MetricsBenchmark.class,
             CrowdBenchmark.class,
-            AuthorizationBenchmark.class
+            AuthorizationBenchmark.class,
+            FlowControlBenchmark.class,
+            UsageBenchmark.class,
+            LogSearchBenchmark.class
         })
 public final class Main implements Runnable {
     private static final int CLEANUP_MINUTES = 2;

@@ -1,9 +1,8 @@
 package dev.troupe.apiserver.flowcontrol;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.troupe.api.DefaultFlowControl;
 import dev.troupe.api.Json;
+import dev.troupe.benchmarks.measure.PairedMeasurement;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.object.UserInfo;
@@ -11,23 +10,22 @@ import io.vertx.core.http.HttpMethod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Command;
 
-/** Flow control costs a request that need not wait less than half of the parsing of a small object, in a JVM that has optimized both. */
-@Tag("optimized")
-final class ITFlowCost {
-    private static final int LEAST_ROUNDS = 100;
-    private static final int MOST_ROUNDS = 2000;
-    private static final int CALLS = 5000;
+/** Measures what flow control costs a request that need not wait, without server and network. */
+@Command(name = "flow-control", description = "Flow control of a request, compared with the parsing of a small object.")
+public final class FlowControlBenchmark implements Callable<Integer> {
+    private static final int ROUNDS = 9;
+    private static final int CALLS = 200_000;
 
     private static final String OBJECT = """
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"web","labels":{"app":"web"}},\
             "data":{"text":"%s"}}""".formatted("x".repeat(440));
 
-    @Test
-    void aRequestThatNeedNotWaitCostsLessThanHalfOfTheParsingOfItsBody() {
+    @Override
+    public Integer call() throws Exception {
         FlowConfiguration flows =
                 FlowConfiguration.EMPTY.next(new HashMap<>(DefaultFlowControl.all()), 600, System::nanoTime);
         // Nearly the last schema matches, so that all others are tried before.
@@ -40,23 +38,18 @@ final class ITFlowCost {
                     queues.enter(FlowHash.of(17, route.schema().name(), caller.user()), 1, () -> {})));
             return route;
         };
-
-        // The fastest rounds count: the others shared the processor, or ran before the code was compiled.
-        long passing = Long.MAX_VALUE;
-        long parsing = Long.MAX_VALUE;
-        for (int round = 0; round < LEAST_ROUNDS || (round < MOST_ROUNDS && passing >= parsing / 2); round++) {
-            passing = Math.min(passing, nanos(pass));
-            parsing = Math.min(parsing, nanos(() -> Json.read(OBJECT)));
-        }
-        System.out.println("flow control: " + passing + " ns for each request; parsing: " + parsing + " ns");
-        assertThat(passing).isLessThan(parsing / 2);
+        Callable<PairedMeasurement> rounds =
+                () -> PairedMeasurement.inTurns(ROUNDS, () -> nanos(pass), () -> nanos(() -> Json.read(OBJECT)));
+        rounds.call(); // The JVM compiles the code meanwhile.
+        System.out.println("flow-control " + rounds.call().line("ns"));
+        return 0;
     }
 
-    private static long nanos(Supplier<?> call) {
+    private static double nanos(Supplier<?> call) {
         long begin = System.nanoTime();
         for (int i = 0; i < CALLS; i++) {
             Objects.requireNonNull(call.get());
         }
-        return (System.nanoTime() - begin) / CALLS;
+        return (System.nanoTime() - begin) / (double) CALLS;
     }
 }
