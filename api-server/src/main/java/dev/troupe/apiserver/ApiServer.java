@@ -46,19 +46,14 @@ public final class ApiServer {
     /** Concurrent requests on one HTTP/2 connection, watches included; clients open another connection for more. */
     private static final int MAX_STREAMS = 250;
 
-    /** The interval of checks for requests and connections that take too long. */
-    private static final int SWEEP_MILLIS = 2_000;
-
     /** The interval at which priority levels lend seats to each other. */
     private static final int LEND_MILLIS = 10_000;
-
-    /** How old a request can become when the API's address moves. Busy machines need some seconds for a response. */
-    private static final Duration DRAIN = Duration.ofSeconds(5);
 
     private final Vertx vertx;
     private final ExecutorService workers;
     private final @Nullable Auditor auditor;
     private final Connections connections;
+    private final Duration drain;
     private final ResourceMetrics metrics;
     private final MetricAdapters adapters;
     private final Behavior<ReconcileLoop.Message> apiServices;
@@ -69,12 +64,14 @@ public final class ApiServer {
             ExecutorService workers,
             @Nullable Auditor auditor,
             Connections connections,
+            Duration drain,
             ResourceMetrics metrics,
             MetricAdapters adapters,
             Behavior<ReconcileLoop.Message> apiServices,
             int port) {
         this.vertx = vertx;
         this.connections = connections;
+        this.drain = drain;
         this.auditor = auditor;
         this.workers = workers;
         this.metrics = metrics;
@@ -95,16 +92,20 @@ public final class ApiServer {
     /** The same with a registry of images. */
     public static CompletionStage<ApiServer> start(
             ApiServerSettings settings, ApiServerPorts ports, RegistryApi.Factory registry) {
+        return start(settings, ports, registry, LimitTiming.USUAL);
+    }
+
+    static CompletionStage<ApiServer> start(
+            ApiServerSettings settings, ApiServerPorts ports, RegistryApi.Factory registry, LimitTiming timing) {
         Auditor auditor =
                 Auditor.open(settings.audit(), settings.fullAccessGroups(), ports.roles(), ports.feed(), ports.clock());
-        Connections connections =
-                new Connections(settings.limits(), new WorkerAddresses(ports.feed()), System::nanoTime);
-        RequestLimits limits = new RequestLimits(settings.limits(), System::nanoTime);
+        Connections connections = new Connections(settings.limits(), new WorkerAddresses(ports.feed()), timing.clock());
+        RequestLimits limits = new RequestLimits(settings.limits(), timing.clock());
         FlowControl flows =
                 new FlowControl(ports.feed(), limits, settings.limits().requests(), System::nanoTime);
         Vertx vertx = EventLoops.start(settings.eventLoops(), connections);
         vertx.setPeriodic(LEND_MILLIS, timer -> flows.lend());
-        vertx.setPeriodic(SWEEP_MILLIS, timer -> {
+        vertx.setPeriodic(timing.sweep().toMillis(), timer -> {
             connections.sweep();
             limits.sweep();
         });
@@ -131,6 +132,7 @@ public final class ApiServer {
                             workers,
                             auditor,
                             connections,
+                            timing.drain(),
                             wiring.metrics(),
                             wiring.adapters(),
                             wiring.apiServices(workers::isShutdown),
@@ -196,7 +198,7 @@ public final class ApiServer {
      * progress. Otherwise their clients would wait for responses that cannot be sent.
      */
     public CompletionStage<Void> drain(String localAddress) {
-        return connections.drain(localAddress, DRAIN);
+        return connections.drain(localAddress, drain);
     }
 
     /** Closes every connection, watches included, and writes the last events of the audit log. */

@@ -16,6 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ApiServerSettingsTest {
     @Test
+    void theUsualTimingIsThis() {
+        long before = System.nanoTime();
+        assertThat(LimitTiming.USUAL.clock().getAsLong() - before).isBetween(0L, System.nanoTime() - before);
+        assertThat(LimitTiming.USUAL.sweep()).hasSeconds(2);
+        assertThat(LimitTiming.USUAL.drain()).hasSeconds(5);
+    }
+
+    @Test
     void defaultsAreThese() {
         assertThat(ApiServerSettings.from(ConfigFactory.load()))
                 .isEqualTo(new ApiServerSettings(

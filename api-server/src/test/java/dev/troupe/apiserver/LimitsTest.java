@@ -25,9 +25,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,11 +39,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many clients cannot overload a server or block other clients. */
-@Execution(ExecutionMode.CONCURRENT) // most of them wait for a time limit
+@Execution(ExecutionMode.CONCURRENT)
 final class LimitsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(100);
-    /** Enough for a TLS handshake on a busy machine. */
     private static final Duration QUIET = Duration.ofSeconds(4);
 
     private static final int TIMEOUT_MILLIS = 60_000;
@@ -57,13 +57,14 @@ final class LimitsTest {
     private static final String REVIEW = "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"SelfSubjectReview\"}";
 
     private final List<Socket> sockets = new ArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
 
     @SuppressWarnings("NullAway.Init") // every test starts one, with its own limits
     private ServerFixture server;
 
     private void start(LimitSettings limits) throws Exception {
-        server = new ServerFixture(
-                InstantSource.system(),
+        server = ServerFixture.timedBy(
+                nanos::incrementAndGet, // Each reading is later, so that connections have an order.
                 ServerFixture.with(
                         """
                 limits { connections = %s, first-request = %s ms, idle = %s ms, reads = %s, writes = %s }
@@ -81,6 +82,11 @@ final class LimitsTest {
 
     private static LimitSettings limits(Duration first, Duration idle, Duration transfer) {
         return new LimitSettings(MOST_CONNECTIONS, first, idle, 2, 1, transfer, MANY_BYTES, MANY_BYTES);
+    }
+
+    /** Moves the server's clock just beyond a limit. */
+    private void exceed(Duration limit) {
+        nanos.addAndGet(limit.toNanos() + 1);
     }
 
     @AfterEach
@@ -155,11 +161,14 @@ final class LimitsTest {
     @Tag("thorough")
     void quietConnectionsEndAndSilentWatchesDoNot(HttpClient.Version version) throws Exception {
         start(limits(QUIET, QUIET, LONG));
+        Socket stranger = plain();
         BufferedReader watch = watch(version);
-        Socket known = sent("GET " + MAPS + " HTTP/1.1\r\n" + HEAD + "\r\n");
+        // This response is written in one piece, so the connection is quiet when its head arrives.
+        Socket known = sent("GET /api/v1/namespaces/default HTTP/1.1\r\n" + HEAD + "\r\n");
         assertThat(FakeRuntime.head(known.getInputStream())).startsWith("HTTP/1.1 200 ");
+        exceed(QUIET);
         known.getInputStream().transferTo(OutputStream.nullOutputStream());
-        assertThat(isClosed(plain())).isTrue();
+        assertThat(isClosed(stranger)).isTrue();
         assertThat(server.post(MAPS, map("late")).statusCode()).isEqualTo(201);
         assertThat(Json.read(watch.readLine()).at("/object/metadata/name").asText())
                 .isEqualTo("late");
@@ -170,6 +179,7 @@ final class LimitsTest {
     @Tag("thorough")
     void silentCommandsGoOn(String upgrade) throws Exception {
         start(limits(QUIET, QUIET, LONG));
+        Socket stranger = plain();
         server.cluster.create(Builders.pod("default", "web").onNode(ServerFixture.NODE));
         try (SpdyRuntime runtime = new SpdyRuntime()) {
             server.nodes.stream = runtime.uri("/exec/token");
@@ -177,7 +187,8 @@ final class LimitsTest {
                     server, "GET", "/api/v1/namespaces/default/pods/web/exec?command=sh&stdin=true", upgrade);
             sockets.add(command);
             assertThat(FakeRuntime.head(command.getInputStream())).startsWith("HTTP/1.1 101 ");
-            assertThat(isClosed(plain())).as("what is quiet ends").isTrue();
+            exceed(QUIET);
+            assertThat(isClosed(stranger)).as("what is quiet ends").isTrue();
             command.setSoTimeout((int) SHORT.toMillis());
             assertThatThrownBy(() -> command.getInputStream().transferTo(OutputStream.nullOutputStream()))
                     .isInstanceOf(SocketTimeoutException.class);
@@ -207,7 +218,13 @@ final class LimitsTest {
     void bodiesThatDoNotComeGiveTheirPlaceBack() throws Exception {
         start(limits(LONG, LONG, SHORT));
         for (Socket half : List.of(halfOfBob(), halfOfBob(), halfOfBob())) {
-            assertThat(FakeRuntime.head(half.getInputStream())).startsWith("HTTP/1.1 504 ");
+            FutureTask<String> head = new FutureTask<>(() -> FakeRuntime.head(half.getInputStream()));
+            Thread.startVirtualThread(head);
+            await().until(() -> {
+                exceed(SHORT); // A client cannot see when the server begins to wait for the body.
+                return head.isDone();
+            });
+            assertThat(head.get()).startsWith("HTTP/1.1 504 ");
         }
         await().untilAsserted(() -> assertThat(ofBob().statusCode()).isEqualTo(200));
     }
@@ -258,6 +275,7 @@ final class LimitsTest {
                 .isEqualTo("HTTP/1.1 200");
         assertThat(server.get(MAPS).statusCode()).isEqualTo(429);
         assertThat(server.get(MAPS + "/large-1").statusCode()).isEqualTo(429);
+        exceed(QUIET.plusSeconds(12)); // Each MiB of the list gets another second.
         awaitMemory();
     }
 

@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
@@ -68,6 +69,9 @@ public final class ServerFixture implements AutoCloseable {
 
     /** How long other nodes may take to accept a connection: a cold JVM on a busy machine needs seconds. */
     public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
+
+    /** How long a drain of a {@link #timedBy} server waits for a request. */
+    static final Duration DRAIN = Duration.ofMinutes(1);
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -106,7 +110,7 @@ public final class ServerFixture implements AutoCloseable {
     public ServerFixture(
             InstantSource clock, UnaryOperator<Config> change, Kinds kinds, Tokens others, InMemoryCluster objects)
             throws Exception {
-        this(clock, change, kinds, others, objects, null, CONNECT_TIMEOUT);
+        this(clock, change, kinds, others, objects, null, CONNECT_TIMEOUT, LimitTiming.USUAL);
     }
 
     /** @param settings of {@code troupe.api}, in HOCON, as a format for the values */
@@ -131,7 +135,22 @@ public final class ServerFixture implements AutoCloseable {
                 Tokens.of(Map.of()),
                 new InMemoryCluster(clock),
                 null,
-                Duration.ofMillis(300));
+                Duration.ofMillis(300),
+                LimitTiming.USUAL);
+    }
+
+    /** A server whose connections and requests age only by this clock, at which it looks often. */
+    static ServerFixture timedBy(LongSupplier nanos, UnaryOperator<Config> change) throws Exception {
+        InstantSource clock = InstantSource.system();
+        return new ServerFixture(
+                clock,
+                change,
+                Kinds.builtIn(),
+                Tokens.of(Map.of()),
+                new InMemoryCluster(clock),
+                null,
+                CONNECT_TIMEOUT,
+                new LimitTiming(nanos, Duration.ofMillis(20), DRAIN));
     }
 
     /** Another API server of the same cluster. */
@@ -143,7 +162,8 @@ public final class ServerFixture implements AutoCloseable {
                 Tokens.of(Map.of()),
                 cluster,
                 pki,
-                CONNECT_TIMEOUT);
+                CONNECT_TIMEOUT,
+                LimitTiming.USUAL);
     }
 
     /** @param known the keys of a cluster that has other API servers; null for a new cluster */
@@ -154,7 +174,8 @@ public final class ServerFixture implements AutoCloseable {
             Tokens others,
             InMemoryCluster objects,
             @Nullable Pki known,
-            Duration connectTimeout)
+            Duration connectTimeout,
+            LimitTiming timing)
             throws Exception {
         this.connectTimeout = connectTimeout;
         directory = Files.createTempDirectory("troupe-api");
@@ -199,7 +220,9 @@ public final class ServerFixture implements AutoCloseable {
                 clock,
                 // The tests of the module history register theirs.
                 ServiceLoader.load(HistoryApi.Factory.class).findFirst().orElse(_ -> HistoryApi.NONE));
-        server = ApiServer.start(settings, ports).toCompletableFuture().join();
+        server = ApiServer.start(settings, ports, (_, _) -> RegistryApi.NONE, timing)
+                .toCompletableFuture()
+                .join();
         http = client(pki.admin());
     }
 
