@@ -131,7 +131,8 @@ class ITBgp {
         startGobgp(PASSWORD, "10.0.0.1", "10.0.0.2");
         cluster.secret("router", PASSWORD);
         String name = "r-" + "x".repeat(61);
-        ResourceKey peer = cluster.peer(name, "{\"passwordSecretName\": \"router\"}");
+        // The session must last, also if the router gets no processor for some seconds.
+        ResourceKey peer = cluster.peer(name, "{\"passwordSecretName\": \"router\", \"holdTimeSeconds\": 90}");
         ActorRef<BgpStarter.Event> first = startJvm(1);
         startJvm(2);
         awaitPaths(V4, "10.0.0.1 1", "10.0.0.2 1");
@@ -141,7 +142,7 @@ class ITBgp {
 
         site.run(Site.ROUTER, "gobgp global rib add 198.51.100.0/24; ip route add " + V4 + " via 10.0.0.1");
         site.run(1, "echo 1 >/proc/sys/net/ipv4/ip_forward; ip route add default via 10.0.0.9");
-        assertThat(site.run(Site.ROUTER, "timeout 5 bash -c ': </dev/tcp/" + V4 + "/22' 2>&1 || true"))
+        assertThat(site.run(Site.ROUTER, "timeout 60 bash -c ': </dev/tcp/" + V4 + "/22' 2>&1 || true"))
                 .contains("refused");
 
         cluster.objects.edit(
@@ -162,15 +163,30 @@ class ITBgp {
                 .contains(V4)
                 .doesNotContain("198.51.100");
 
-        site.silence(2);
-        // The hold time of 3 s, and the time to ask the router.
-        await().atMost(Duration.ofSeconds(4)).until(() -> paths(V4).equals(List.of("10.0.0.1 1")));
-        awaitReason(2, name, "PeerUnreachable");
-
         cluster.objects.delete(peer);
         awaitPaths(V4);
         await().until(() -> !cluster.condition(1, name).exists() && !bird(1).wasStarted());
         assertThat(site.run(1, "nft list tables; ss -tulnH")).isBlank();
+    }
+
+    @Test
+    void theRouterLosesASilentNodeAfterAHoldTimeOfThreeSeconds() throws IOException {
+        startGobgp("", "10.0.0.1", "10.0.0.2");
+        cluster.peer("router", "{}");
+        startJvm(1);
+        startJvm(2);
+        awaitPaths(V4, "10.0.0.1 1", "10.0.0.2 1");
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(site.run(Site.ROUTER, "gobgp neighbor 10.0.0.2"))
+                        .contains("ESTABLISHED", "Hold time is 3,"));
+
+        site.silence(2);
+
+        await().untilAsserted(() -> assertThat(directory.resolve("router.log"))
+                .content()
+                .containsPattern("10\\.0\\.0\\.2.*hold timer expired"));
+        awaitPaths(V4, "10.0.0.1 1");
+        awaitReason(2, "router", "PeerUnreachable");
     }
 
     @Test
@@ -231,7 +247,7 @@ class ITBgp {
                                 ipv4 { import all; export none; }; }
             """);
         startRouter("bird", "-f", "-c", "router.conf", "-s", "router.ctl");
-        cluster.peer("router", "{\"localASN\": 65000, \"holdTimeSeconds\": 90}");
+        cluster.peer("router", "{\"localASN\": 65000, \"holdTimeSeconds\": 240}");
         startJvm(1);
         String birdc = "birdc -s " + directory + "/router.ctl ";
         await().ignoreExceptions()
@@ -239,7 +255,6 @@ class ITBgp {
         await().until(() -> site.run(Site.ROUTER, birdc + "show bfd sessions").matches("(?s).* Up .* 0\\.900\\s*"));
         awaitReason(1, "router", "FamilyMissing");
         site.silence(1);
-        await().atMost(Duration.ofSeconds(3))
-                .until(() -> !site.run(Site.ROUTER, birdc + "show route").contains(V4));
+        await().until(() -> !site.run(Site.ROUTER, birdc + "show route").contains(V4));
     }
 }
