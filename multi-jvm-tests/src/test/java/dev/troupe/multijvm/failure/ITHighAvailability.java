@@ -154,27 +154,53 @@ class ITHighAvailability {
     @Test
     @Order(3)
     void aBrokenLinkCostsOneOfItsEndsAndTheOtherKeepsItsLease() throws IOException {
+        long term = term("node-1");
         String leader = leader();
         String follower = others(leader).stream()
                 .filter(node -> !cluster.holdsSharedAddress(node))
                 .findFirst()
                 .orElseThrow();
-        long moves = logged(follower, "this node serves the API");
-        long leases = logged(leader, "the lease of this node has expired");
-        long jvm = cluster.pid(follower);
+        List<LinkEnd> ends = List.of(linkEnd(follower), linkEnd(leader));
         local.host(leader).loseFrom(List.of(follower));
         local.host(follower).loseFrom(List.of(leader));
 
+        LinkEnd kept;
         try {
-            awaitTrue("the follower restarts", () -> cluster.pid(follower) != jvm);
-            write(leader, "with a broken link");
-            assertThat(logged(follower, "this node serves the API")).isEqualTo(moves);
+            LinkEnd lost = awaitValue(
+                    "one end restarts",
+                    () -> ends.stream()
+                            .filter(end -> cluster.pid(end.node()) != end.jvm())
+                            .findFirst()
+                            .orElse(null));
+            kept = ends.get(1 - ends.indexOf(lost));
+            write(kept.node(), "with a broken link");
+            // A busy machine can cause an election at any time, after which either end can lose.
+            if (term(kept.node()) == term) {
+                assertThat(lost.node()).isEqualTo(follower);
+            }
+            assertThat(linkEnd(lost.node()).moves()).isEqualTo(lost.moves());
         } finally {
             NODES.forEach(node -> local.host(node).hear());
         }
 
         awaitWhole();
-        assertThat(logged(leader, "the lease of this node has expired")).isEqualTo(leases);
+        assertThat(linkEnd(kept.node()).expiries()).isEqualTo(kept.expiries());
+    }
+
+    private long term(String node) {
+        return Json.as(SeveralNodes.read(at(node), "/troupe/members"), JournalMembers.class)
+                .term();
+    }
+
+    /** A node's process, and how often it has taken the API's address and lost its lease so far. */
+    private record LinkEnd(String node, long jvm, long moves, long expiries) {}
+
+    private LinkEnd linkEnd(String node) throws IOException {
+        return new LinkEnd(
+                node,
+                cluster.pid(node),
+                logged(node, "this node serves the API"),
+                logged(node, "the lease of this node has expired"));
     }
 
     private long logged(String node, String text) throws IOException {
