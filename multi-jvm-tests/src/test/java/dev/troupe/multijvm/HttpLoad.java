@@ -15,7 +15,10 @@ public final class HttpLoad implements AutoCloseable {
     /** wrk counts a response that comes later as an error. Its default, 2 s, measures only how busy the machine is. */
     private static final String SLOWEST_RESPONSE = "--timeout=10s";
 
-    /** Pages of a server that ends at once when it is stopped. */
+    /**
+     * Pages of a server that refuses connections as soon as it is stopped, and finishes those that it has accepted. As a
+     * container's first process, httpd would ignore SIGTERM.
+     */
     private static final String PAGES = """
             apiVersion: apps/v1
             kind: Deployment
@@ -30,6 +33,13 @@ public final class HttpLoad implements AutoCloseable {
                   containers:
                   - name: main
                     image: nginx:1.14.2
+                    command: [sh, -c]
+                    args:
+                    - |
+                      trap 'kill $!; while pidof httpd; do sleep 0.1; done; exit 0' TERM
+                      httpd -f -p 80 -h /var/www &
+                      wait
+                      exit 1
                     readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}
             ---
             apiVersion: v1

@@ -1,25 +1,48 @@
 package dev.troupe.multijvm.workload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.HttpLoad;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.Workspace;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Services while their pods start and stop, and Endpoints written by users. */
 @ExtendWith(ClusterExtension.class)
+@Isolated("a pod that stops waits only a second for the rules of its Services")
 class ITGracefulServices {
     @Test
     void aRollingReplacementLosesNoConnection(Workspace workspace, ClusterUnderTest cluster) throws Exception {
         Kubectl kubectl = workspace.kubectl();
         String url = HttpLoad.deployPages(kubectl, cluster.nodeAddress());
+        List<String> old = List.of(kubectl.run("get", "pods", "-o", "jsonpath={.items[*].metadata.name}")
+                .split(" "));
+        assertThat(old).hasSize(3);
+        old.forEach(pod -> setFinalizers(kubectl, pod, "[\"example.com/read-exit-code\"]"));
         try (HttpLoad load = HttpLoad.start(url)) {
             kubectl.run("rollout", "restart", "deployment/pages");
             kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
+            for (String pod : old) {
+                JsonNode ended = workspace.awaitContainer(
+                        pod, "main", container -> container.path("state").has("terminated"));
+                assertThat(ended.at("/state/terminated/exitCode").asInt(-1))
+                        .as("SIGTERM has stopped the server of " + pod)
+                        .isZero();
+            }
             load.endWithoutFailure("rolling replacement");
+        } finally {
+            old.forEach(pod -> setFinalizers(kubectl, pod, "null"));
         }
+    }
+
+    private static void setFinalizers(Kubectl kubectl, String pod, String finalizers) {
+        kubectl.run("patch", "pod", pod, "--type=merge", "-p", "{\"metadata\":{\"finalizers\":" + finalizers + "}}");
     }
 
     @Test
