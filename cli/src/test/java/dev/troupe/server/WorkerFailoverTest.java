@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.cluster.membership.NodeTlsContext;
@@ -33,7 +34,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -74,7 +77,15 @@ class WorkerFailoverTest {
                         .isPresent());
     }
 
+    /** Repeats the write while no control node answers in time, as an agent does. */
     private static StoredObject run(ControlPlaneClient plane, String pod) {
+        return await().atMost(TIMEOUT)
+                .ignoreExceptionsMatching(
+                        failure -> Failures.cause(failure) instanceof ApiException refusal && refusal.code() == 503)
+                .until(() -> runOnce(plane, pod), Objects::nonNull);
+    }
+
+    private static StoredObject runOnce(ControlPlaneClient plane, String pod) {
         return plane.objects()
                 .write(new WriteRequest.Patch(
                         new ResourceKey("pods", "default", pod),
@@ -104,7 +115,7 @@ class WorkerFailoverTest {
             control.stop(1 - first);
             await("it notices that nobody is left")
                     .atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThatThrownBy(() -> run(plane, "first"))
+                    .untilAsserted(() -> assertThatThrownBy(() -> runOnce(plane, "first"))
                             .isInstanceOf(CompletionException.class)
                             .cause()
                             .isInstanceOfSatisfying(
@@ -150,7 +161,7 @@ class WorkerFailoverTest {
         try (ControlPlaneClient plane = ControlPlaneClient.connect(WORKER, servers(address), counting)) {
             await().atMost(TIMEOUT).until(() -> attempts.get() >= 3);
             assertThat(plane.feed().list(FeedFilter.of("pods")).objects()).isEmpty();
-            assertThatThrownBy(() -> run(plane, "first")).hasMessageContaining("no control node answers");
+            assertThatThrownBy(() -> runOnce(plane, "first")).hasMessageContaining("no control node answers");
         }
     }
 
@@ -225,20 +236,24 @@ class WorkerFailoverTest {
     @Test
     void takesNothingFromAFormerControlNodeThatGetsTheEndpoint() throws Exception {
         AtomicLong feeds = new AtomicLong();
+        AtomicBoolean moved = new AtomicBoolean();
         HttpsServer endpoint = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         endpoint.setHttpsConfigurator(
                 new HttpsConfigurator(control.tls(control.pki()::server).get()));
         endpoint.createContext("/", exchange -> {
-            boolean restored = feeds.incrementAndGet() == 1;
+            feeds.incrementAndGet();
+            boolean restored = !moved.get();
             sendFeed(exchange, restored ? "kept" : "stray", restored ? Era.SIZE + 1 : 7);
         });
         endpoint.start();
         String address = "127.0.0.1:" + endpoint.getAddress().getPort();
         try {
             for (List<String> pods : List.of(List.of("kept"), List.<String>of())) { // the second is after a restart
-                long before = feeds.get();
                 try (ControlPlaneClient plane =
                         ControlPlaneClient.connect(WORKER, servers(address), control.tls(control.worker(WORKER)))) {
+                    pods.forEach(pod -> awaitPod(plane, pod));
+                    moved.set(true);
+                    long before = feeds.get();
                     await().atMost(TIMEOUT).until(() -> feeds.get() >= before + 3);
                     assertThat(plane.feed().list(FeedFilter.of("pods")).objects())
                             .extracting(pod -> pod.key().name())
