@@ -41,7 +41,9 @@ class ITGuardOfFormat4 {
                         config -> ConfigContent.digest(cluster.find(config).orElseThrow())));
 
         var context = new Controller.Context(cluster, cluster, EventRecorder.NONE, new ManualClock());
-        GuardNotes notes = new NotesStore(cluster, new ObjectWriter(context, "test")).load(key).notes();
+        GuardNotes notes = new NotesStore(cluster, new ObjectWriter(context, "test"))
+                .load(key)
+                .notes();
         GuardNotes.Guarding guarding = Objects.requireNonNull(notes.guarding());
         assertThat(guarding.report().phase()).isEqualTo(GuardPhase.WATCHING);
         assertThat(guarding.watchesTemplate()).isTrue();

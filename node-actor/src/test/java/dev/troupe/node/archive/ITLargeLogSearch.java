@@ -13,16 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches a node with 100 pods and 200 MB of kept logs. */
-@Tag("all")
-@Tag("thorough")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-final class LargeLogSearchTest {
+final class ITLargeLogSearch {
     private static final int PODS = 100;
     private static final int LINES = 15_000;
 
