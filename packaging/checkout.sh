@@ -23,12 +23,12 @@ ip iproute2 iproute
 nsenter util-linux util-linux
 kill procps util-linux
 sysctl procps procps-ng
-modprobe kmod kmod
-mkfs.ext4 e2fsprogs e2fsprogs
 catatonit catatonit catatonit'
 wireguard_programs='wg wireguard-tools wireguard-tools
 wireguard-go wireguard-go wireguard-go'
-volume_programs='mkfs.xfs xfsprogs xfsprogs'
+recommended_programs='modprobe kmod kmod
+mkfs.ext4 e2fsprogs e2fsprogs
+mkfs.xfs xfsprogs xfsprogs'
 image_programs='busybox busybox-static busybox'
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor
 jq jq jq
@@ -132,7 +132,7 @@ train() {
 make_cache() {
   [ ! -f "$program/trained" ] || return 0
   ensure_user
-  say "preparing the JVM's cache (once after a build; takes up to two minutes)"
+  say "preparing the JVM's cache (once after a build; takes about two minutes on two cores)"
   prepare dev.troupe.cli.Main
   if with_progress "still preparing the cache" "${java[@]}" train; then
     touch "$program/trained"
@@ -281,7 +281,7 @@ in_checkout() {
     up)
       if is_root; then
         require "$runtime_programs"
-        (require "$volume_programs") || say "going on without xfsprogs, which copies of volumes need"
+        (require "$recommended_programs") || say "going on without them, so volumes or kernel modules may be unavailable"
       fi
       build
       ! is_root || train

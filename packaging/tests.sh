@@ -5,7 +5,7 @@ last_release=2583d08179a7264be8ccac24bb85365c67eeeb63
 lint_programs='shellcheck shellcheck ShellCheck
 shfmt shfmt shfmt'
 default_test_programs="${runtime_programs:?}
-${volume_programs:?}
+${recommended_programs:?}
 ${image_programs:?}"
 other_test_programs="${package_programs:?}
 ${wireguard_programs:?}

@@ -80,6 +80,7 @@ public final class RootlessCluster {
                 pki);
         Map<String, Object> settings = LoopbackNode.prepare(directory, NODE, pki);
         settings.putAll(NodeConfiguration.SHARED_DISK);
+        settings.put("troupe.fork", true); // simulates volumes too, because a user cannot mount them
         settings.put("troupe.node.roles", List.of("control-plane"));
         settings.put(API_PORT, port);
         NodeConfiguration.write(settingsFile, settings);
