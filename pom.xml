@@ -716,6 +716,10 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>"@${maven.multiModuleProjectDirectory}/tools/test-queue/jvm.options"</argLine>
+          <environmentVariables>
+            <!-- Without a locale, the JVM can name only files in ASCII. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <includes>
             <include>**/*Test.java</include>

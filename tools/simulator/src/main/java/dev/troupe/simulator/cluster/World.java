@@ -30,8 +30,8 @@ final class World implements SimulatedClock, AutoCloseable {
     /** An actor that never waits keeps simulated time from passing, and reads the clock without end. */
     private static final int MAX_CLOCK_READS_IN_A_STEP = 100_000;
 
-    /** For such a loop that reads no clock. A run needs about a second. */
-    private static final Duration REAL_LIMIT = Duration.ofMinutes(10);
+    /** For such a loop that reads no clock. A run needs about a second, but tests give it the lowest priority. */
+    private static final Duration REAL_LIMIT = Duration.ofHours(1);
 
     private final Run run;
     private final SimulatedActors actors = new SimulatedActors(START, REAL_LIMIT);
