@@ -70,7 +70,7 @@ public final class ClusterCopy implements AutoCloseable {
     public ClusterCopy(CopyParts parts, CopyLimits limits) {
         this.config = parts.config();
         this.limits = limits;
-        this.actors = new SimulatedActors(parts.clock().instant(), limits.time());
+        this.actors = new SimulatedActors(parts.clock().instant(), limits.time(), System::nanoTime);
         this.loop = actors.loop();
         this.time = actors.time();
         this.lastChange = time.instant();

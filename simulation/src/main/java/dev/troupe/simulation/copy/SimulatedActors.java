@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import scala.concurrent.ExecutionContext;
@@ -32,9 +33,9 @@ public final class SimulatedActors implements AutoCloseable {
     private final ActorSystem<CopyControllers.Command> system;
     private final SimulatedTime time;
 
-    /** @param limit in real time, for all work together */
-    public SimulatedActors(Instant start, Duration limit) {
-        this.loop = new WorkLoop(limit);
+    /** @param limit for all work together, as {@code nanos} counts it */
+    public SimulatedActors(Instant start, Duration limit, LongSupplier nanos) {
+        this.loop = new WorkLoop(limit, nanos);
         this.system = ActorSystem.create(
                 CopyControllers.create(loop),
                 "plan",

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,15 +24,17 @@ final class WorkLoop implements Executor, AutoCloseable {
     private final Map<Object, CompletableFuture<?>> awaited = new ConcurrentHashMap<>();
 
     private final Duration limit;
-    private final long endNanos;
+    private final LongSupplier nanos;
+    private long endNanos;
     private volatile boolean started;
     private volatile boolean closed;
     private volatile @Nullable RuntimeException failure;
 
-    /** @param limit in real time, for all work together */
-    WorkLoop(Duration limit) {
+    /** @param limit for all work together, as {@code nanos} counts it */
+    WorkLoop(Duration limit, LongSupplier nanos) {
         this.limit = limit;
-        this.endNanos = System.nanoTime() + limit.toNanos();
+        this.nanos = nanos;
+        this.endNanos = nanos.getAsLong() + limit.toNanos();
     }
 
     @Override
@@ -82,7 +85,7 @@ final class WorkLoop implements Executor, AutoCloseable {
             if (failed != null) {
                 throw failed;
             }
-            long left = endNanos - System.nanoTime();
+            long left = endNanos - nanos.getAsLong();
             if (left <= 0) {
                 throw ApiException.timeout(
                         "the plan was not complete after " + limit.toSeconds()
@@ -101,6 +104,9 @@ final class WorkLoop implements Executor, AutoCloseable {
             Runnable task = tasks.poll(waitNanos, TimeUnit.NANOSECONDS);
             if (task != null) {
                 task.run();
+            } else {
+                // Waiting uses up the limit too, even if it counts processor time.
+                endNanos -= waitNanos;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

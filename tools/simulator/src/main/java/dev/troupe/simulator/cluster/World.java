@@ -7,6 +7,7 @@ import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,11 +31,12 @@ final class World implements SimulatedClock, AutoCloseable {
     /** An actor that never waits keeps simulated time from passing, and reads the clock without end. */
     private static final int MAX_CLOCK_READS_IN_A_STEP = 100_000;
 
-    /** For such a loop that reads no clock. A run needs about a second, but tests give it the lowest priority. */
-    private static final Duration REAL_LIMIT = Duration.ofHours(1);
+    /** For such a loop that reads no clock. A run needs about a second of its thread's processor time. */
+    private static final Duration MAX_PROCESSOR_TIME = Duration.ofMinutes(10);
 
     private final Run run;
-    private final SimulatedActors actors = new SimulatedActors(START, REAL_LIMIT);
+    private final SimulatedActors actors = new SimulatedActors(
+            START, MAX_PROCESSOR_TIME, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     private Duration clockError = Duration.ZERO;
     private @Nullable BrokenInvariant violation;
     private int spawned;
