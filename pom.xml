@@ -47,6 +47,7 @@
     <module>admission/admission-tests</module>
     <module>workload-actor</module>
     <module>scheduler-actor</module>
+    <module>proxy</module>
     <module>service-lb</module>
     <module>storage-actor</module>
     <module>vxlan-net</module>
@@ -288,6 +289,11 @@
       <dependency>
         <groupId>dev.troupe</groupId>
         <artifactId>simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.troupe</groupId>
+        <artifactId>proxy</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -111,6 +111,7 @@ publish() {
   next=$(mktemp -d "$target/program-XXXXXX")
   chmod 755 "$next"
   cp -Rp "$target"/cli-*.jar "$target/lib" "$next/"
+  chmod -R go=rX "$next/lib" # for the proxy's user
   for module in consistency-tests benchmarks simulator; do
     [ ! -d "$root/tools/$module/target/classes" ] || cp -Rp "$root/tools/$module/target/classes" "$next/$module"
   done

@@ -21,19 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>http-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
-      <artifactId>routes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-haproxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
+      <artifactId>proxy</artifactId>
     </dependency>
     <dependency>
       <groupId>dnsjava</groupId>
@@ -69,11 +57,6 @@
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

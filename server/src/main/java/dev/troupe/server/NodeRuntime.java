@@ -58,7 +58,7 @@ import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.EndpointProbe;
 import dev.troupe.service.adapter.MachineProbe;
 import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.proxy.RouteCounts;
+import dev.troupe.service.proxy.ProxyTraffic;
 import dev.troupe.storage.SimulatedVolumes;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.version.TroupeVersion;
@@ -121,7 +121,7 @@ final class NodeRuntime {
         this.images = images;
         this.imageVolumes = imageVolumes;
         this.sharing = sharing;
-        this.meter = new UsageMeter(settings, runtime, runtimePid, RouteCounts::read);
+        this.meter = new UsageMeter(settings, runtime, runtimePid, ProxyTraffic.of(node.run())::usage);
         this.logs = new LogArchive(
                 settings.name(),
                 settings.paths(),

@@ -2,9 +2,9 @@ package dev.troupe.service;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.plan.MachineAccess;
-import dev.troupe.service.plan.PeerMachine;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;

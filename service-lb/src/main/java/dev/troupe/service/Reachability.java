@@ -1,8 +1,8 @@
 package dev.troupe.service;
 
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.protocol.node.NodeLease;
-import dev.troupe.service.plan.PeerMachine;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

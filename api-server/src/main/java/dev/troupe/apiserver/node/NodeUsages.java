@@ -136,7 +136,7 @@ final class NodeUsages implements ResourceMetrics {
 
     private CompletionStage<Map<String, RequestCounts>> requestsAt(String node, String namespace) {
         return node.equals(self)
-                ? CompletableFuture.completedFuture(RecentRequests.OF_NODE.of(namespace))
+                ? RecentRequests.ofNode(namespace)
                 : read(node, '/' + RecentRequests.PATH + "?namespace=" + namespace)
                         .thenApply(json -> json.propertyStream()
                                 .collect(Collectors.toMap(

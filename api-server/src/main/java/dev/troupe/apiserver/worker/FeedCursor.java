@@ -3,6 +3,7 @@ package dev.troupe.apiserver.worker;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.worker.Batch.Stage;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.node.CacheDigest;
 import dev.troupe.protocol.node.WorkerPaths;
 import java.util.Deque;
@@ -47,14 +48,14 @@ final class FeedCursor {
         cluster.updateReferences();
         Batch batch = new Batch();
         own.addChanges(batch);
-        addCommon(batch);
+        boolean hasRoutes = addCommon(batch);
         addPeers(batch);
         if (!begun) {
             begun = true;
             return first(batch, head);
         }
         Deque<byte[]> text = batch.text();
-        if (withHead) {
+        if (withHead || hasRoutes) {
             text.add(FeedLines.reached(WorkerPaths.HEAD_LINE, head));
         }
         return text;
@@ -71,9 +72,12 @@ final class FeedCursor {
         return text;
     }
 
-    private void addCommon(Batch batch) {
+    /** Returns whether there are routes of the proxy, which a worker applies only at the next head. */
+    private boolean addCommon(Batch batch) {
+        boolean hasRoutes = false;
         for (SharedLog.Entry entry : cluster.common.after(commonRead)) {
             ResourceKey key = entry.key();
+            hasRoutes |= Gateways.ROUTING.contains(key.resource());
             boolean isOwn = switch (entry) {
                 case SharedLog.Present _ -> own.needs(key);
                 case SharedLog.Deleted _ -> own.holds(key);
@@ -83,6 +87,7 @@ final class FeedCursor {
             }
         }
         commonRead = cluster.common.end();
+        return hasRoutes;
     }
 
     /** A deletion stays before a new object of the same name. */

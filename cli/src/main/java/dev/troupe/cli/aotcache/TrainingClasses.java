@@ -13,9 +13,10 @@ import dev.troupe.node.csi.PluginRegistry;
 import dev.troupe.node.device.DevicePlugins;
 import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.podresources.PodResourcesSocket;
+import dev.troupe.proxy.ProxyMain;
 import dev.troupe.service.bgp.BgpSpeaker;
-import dev.troupe.service.gateway.GatewayProxy;
-import dev.troupe.service.ingress.IngressProxy;
+import dev.troupe.service.gateway.GatewayController;
+import dev.troupe.service.ingress.IngressStatusController;
 import dev.troupe.simulation.ClusterPlanner;
 import dev.troupe.vxlan.encryption.TunnelKeeper;
 import dev.troupe.workload.autoscaling.AutoscalerController;
@@ -51,8 +52,9 @@ final class TrainingClasses {
             DevicePlugins.class,
             PodResourcesSocket.class,
             BgpSpeaker.class,
-            GatewayProxy.class,
-            IngressProxy.class,
+            GatewayController.class,
+            IngressStatusController.class,
+            ProxyMain.class,
             TunnelKeeper.class,
             ClusterPlanner.class,
             AutoscalerController.class,

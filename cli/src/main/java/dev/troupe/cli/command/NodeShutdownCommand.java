@@ -16,6 +16,7 @@ import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.proxy.ProxyProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
 public final class NodeShutdownCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownCommand.class);
 
-    /** For containers that containerd could not stop. */
+    /** For the proxy's connections, and for containers that containerd could not stop. */
     private static final Duration LAST_GRACE = Duration.ofSeconds(10);
 
     /** For containerd and the database. */
@@ -66,6 +67,7 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         extendTimeout(limit.plus(AFTER_PODS));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         if (pods) {
+            endProxy(run);
             Future<?> stopped = threads.submit(() -> {
                 ShutdownSocket.request(run);
                 return null;
@@ -75,6 +77,7 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         }
         try {
             endBgp(run);
+            endProxy(run);
             stopContainers(config, settings, threads);
             new StandInProcess(run).end();
         } finally {
@@ -89,6 +92,15 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
             new BirdProcess(run).stop();
         } catch (IOException e) {
             LOG.warn("cannot end the BGP sessions", e);
+        }
+    }
+
+    /** Its requests end while their pods still run. */
+    private static void endProxy(Path run) {
+        try {
+            ProxyProcess.shutDown(run, LAST_GRACE);
+        } catch (IOException e) {
+            LOG.warn("cannot end the proxy for Ingresses", e);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.proxy.ProxyProcess;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +109,7 @@ public final class Reset {
     /** Stops the node's containers, its own runtime and the embedded database, and clears the host's network; files stay. */
     public void stop() throws IOException {
         new BirdProcess(layout.run()).stop();
+        ProxyProcess.endAll(layout.run(), Duration.ZERO);
         new StandInProcess(layout.run()).end();
         Path containerd = layout.containerd();
         Optional<Path> cniConfig = stopContainers();

@@ -12,6 +12,7 @@ import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.network.EncryptionWiring;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.proxy.ProxyProcess;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The parts of a node that survive its JVM: containers, containerd, the stand-in for DNS, wireguard-go and the embedded database. */
+/** The parts of a node that survive its JVM: containers, containerd, the proxy, the stand-in for DNS, wireguard-go and the embedded database. */
 final class NodeCleanup {
     private final ClusterDirectory directory;
     private final ClusterState cluster;
@@ -66,6 +67,7 @@ final class NodeCleanup {
     void stop() {
         try {
             new BirdProcess(directory.runtimeDirectory(node.name())).stop();
+            ProxyProcess.endAll(directory.runtimeDirectory(node.name()), Duration.ZERO);
             new StandInProcess(directory.runtimeDirectory(node.name())).end();
             EncryptionWiring.endProcess(
                     NodeConfiguration.networkName(cluster, node), directory.runtimeDirectory(node.name()));

@@ -52,7 +52,8 @@ class ArchitectureTest {
             Map.entry("node", "resource kubeletapi"),
             Map.entry("workload", "resource"),
             Map.entry("scheduler", "controller expression"),
-            Map.entry("service", "resource httpproxy pki routes"),
+            Map.entry("proxy", "host httpproxy routes"),
+            Map.entry("service", "resource pki proxy"),
             Map.entry("storage", "resource host"),
             Map.entry("vxlan", "controller host"),
             Map.entry("cluster", "authentication persistence service"),
@@ -110,6 +111,7 @@ class ArchitectureTest {
             "PluginLinks",
             "PodFolders",
             "ReadyFile",
+            "RouteWriter",
             "Spool",
             "WatchdogList");
 
@@ -191,7 +193,7 @@ class ArchitectureTest {
     void decisionsKnowNoActors() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dev.troupe..plan..", "dev.troupe.engine..")
+                .resideInAnyPackage("dev.troupe..plan..", "dev.troupe.engine..", "dev.troupe.proxy..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.pekko..")

@@ -182,7 +182,8 @@ public final class UpgradePreview {
             lines.add("  All pods end with troupe down, and start again with troupe up.");
             return;
         }
-        lines.add("  Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.");
+        lines.add(
+                "  Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.");
         lines.add("  Its DNS queries are answered meanwhile, unless the running version has no DNS failover.");
         namePods(
                 "Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace",

@@ -46,7 +46,7 @@ class UpgradePreviewTest {
 
             What clients notice:
               The API does not answer from the stop until the first control node runs again. Watches resume then.
-              Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
+              Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.
               Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
               Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace: shop/db-0
 
@@ -75,7 +75,7 @@ class UpgradePreviewTest {
 
             What clients notice:
               The API answers all the time. Watches through a node that stops resume at another one.
-              Containers keep running. Until its node runs again, a pod has no Ingress, logs and exec.
+              Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.
               Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
 
             Going back: possible with the same steps, until you run troupe upgrade finish""");

@@ -7,6 +7,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.node.CacheDigest;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.trace.Tracing;
@@ -32,6 +33,16 @@ public final class RemoteFeed implements ChangeFeed {
     private final List<Waiter> waiters = new CopyOnWriteArrayList<>();
     private final Supplier<CompletableFuture<Long>> committedHead;
 
+    /**
+     * A batch does not have its objects in the order of their creation. Routes wait here for its end, so that no list has an
+     * Ingress without the older one that guards a path of it.
+     */
+    private final List<Step> heldRoutes = new ArrayList<>();
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
     private record Waiter(long revision, CompletableFuture<Void> reached) {}
 
     /**
@@ -52,24 +63,49 @@ public final class RemoteFeed implements ChangeFeed {
         List<Waiter> reached;
         synchronized (mirror) {
             switch (line) {
-                case FeedLine.Begin begin -> mirror.begin(begin.revision(), begin.buckets());
-                case FeedLine.Synced(long revision) -> mirror.synced(revision).forEach(this::deliver);
+                case FeedLine.Begin begin -> {
+                    heldRoutes.clear();
+                    mirror.begin(begin.revision(), begin.buckets());
+                }
+                case FeedLine.Synced(long revision) -> {
+                    releaseRoutes();
+                    mirror.synced(revision).forEach(this::deliver);
+                }
                 case FeedLine.Head(long head) -> {
+                    releaseRoutes();
                     mirror.reached(head);
                     subscriptions.forEach(subscription -> subscription.bookmarkIfAsked(head));
                 }
-                case FeedLine.Exists exists -> deliver(mirror.exists(exists.object()), exists.traceparent());
-                case FeedLine.Gone gone -> deliver(mirror.gone(gone.key()), gone.traceparent());
-                case FeedLine.Delta delta -> {
-                    StoredObject held = mirror.find(delta.key).orElse(null);
-                    if (held == null || held.revision() < delta.revision) {
-                        deliver(mirror.exists(delta.applyTo(held)), delta.traceparent);
-                    }
-                }
+                case FeedLine.Exists exists ->
+                    change(exists.object().key(), () -> deliver(mirror.exists(exists.object()), exists.traceparent()));
+                case FeedLine.Gone gone ->
+                    change(gone.key(), () -> deliver(mirror.gone(gone.key()), gone.traceparent()));
+                case FeedLine.Delta delta ->
+                    change(delta.key, () -> {
+                        StoredObject held = mirror.find(delta.key).orElse(null);
+                        if (held == null || held.revision() < delta.revision) {
+                            deliver(mirror.exists(delta.applyTo(held)), delta.traceparent);
+                        }
+                    });
             }
             reached = waiters.isEmpty() ? List.of() : reached();
         }
         reached.forEach(waiter -> waiter.reached().complete(null));
+    }
+
+    private void change(ResourceKey key, Step step) throws IOException {
+        if (Gateways.ROUTING.contains(key.resource())) {
+            heldRoutes.add(step);
+        } else {
+            step.run();
+        }
+    }
+
+    private void releaseRoutes() throws IOException {
+        for (Step step : heldRoutes) {
+            step.run();
+        }
+        heldRoutes.clear();
     }
 
     private void deliver(List<Change> changes, @Nullable String cause) {

@@ -65,10 +65,8 @@ final class KubeletPages {
             case NodeUris.LAST_LINES ->
                 local.lastLines(requestContext.query().text("uid")).thenApply(json -> Answer.json(OK, json));
             case RecentRequests.PATH ->
-                CompletableFuture.supplyAsync(() -> Answer.json(
-                        OK,
-                        Json.toTree(
-                                RecentRequests.OF_NODE.of(requestContext.query().text("namespace")))));
+                RecentRequests.ofNode(requestContext.query().text("namespace"))
+                        .thenApply(counts -> Answer.json(OK, Json.toTree(counts)));
             case UsageUris.PATH ->
                 local.pastUsage(UsageUris.read(requestContext.query()))
                         .thenApply(table ->

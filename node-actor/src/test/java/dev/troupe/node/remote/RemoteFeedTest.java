@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.Era;
@@ -94,6 +95,21 @@ class RemoteFeedTest {
         take(line("SYNCED", 10));
         assertThat(heard).containsExactly("MODIFIED changed@9", "ADDED new@8", "DELETED gone@3");
         assertThat(feed.list(FeedFilter.of("pods")).objects()).hasSize(3);
+    }
+
+    @Test
+    void theIngressesOfABatchAppearTogether() {
+        FeedFilter ingresses = FeedFilter.of(Resources.INGRESSES);
+        begin();
+        take(line("SYNCED", 3));
+        begin();
+        take(pod("ADDED", "a-site", 5).replace("pods", Resources.INGRESSES));
+        assertThat(feed.list(ingresses).objects()).isEmpty();
+        take(pod("ADDED", "z-guard", 4).replace("pods", Resources.INGRESSES), line("SYNCED", 5));
+        take(pod("DELETED", "z-guard", 6).replace("pods", Resources.INGRESSES));
+        assertThat(feed.list(ingresses).objects()).hasSize(2);
+        take(pod("DELETED", "a-site", 7).replace("pods", Resources.INGRESSES), line("HEAD", 7));
+        assertThat(feed.list(ingresses).objects()).isEmpty();
     }
 
     @Test

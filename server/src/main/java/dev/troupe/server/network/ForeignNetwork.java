@@ -14,7 +14,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
 import java.util.List;

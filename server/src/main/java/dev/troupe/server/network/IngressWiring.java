@@ -1,46 +1,73 @@
 package dev.troupe.server.network;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.api.Failures;
+import dev.troupe.api.IpNetwork;
+import dev.troupe.api.IpRanges;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
+import dev.troupe.protocol.metrics.RecentRequests;
 import dev.troupe.protocol.network.NetworkPart;
-import dev.troupe.server.logging.AccessLogFile;
+import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.service.ingress.IngressProxy;
-import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.proxy.NodeProxy;
+import dev.troupe.service.proxy.ProxyCommand;
+import dev.troupe.service.proxy.ProxySupervisor;
+import dev.troupe.service.proxy.ProxyTraffic;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Props;
 
-/** The node's proxy for Ingresses. */
+/** The node's proxy for Ingresses and Gateways. */
 final class IngressWiring {
     private static final String NAME = "troupe-ingress-default";
 
     private IngressWiring() {}
 
-    /** Starts it; it opens its ports when there is an Ingress to serve. */
+    /** Also if the proxy is switched off: a process and the Node's ports may be left from an earlier run. */
     static void start(NetworkContext context) {
-        IngressSettings settings = IngressSettings.from(context.config());
-        if (!settings.enabled() || !context.enabled(NetworkPart.INGRESS)) {
-            return;
-        }
+        Config config = context.enabled(NetworkPart.INGRESS)
+                ? context.config()
+                : context.config().withValue("troupe.ingress.enabled", ConfigValueFactory.fromAnyRef(false));
         NodeConfig node = context.node();
-        if (settings.accessLog()) {
-            AccessLogFile.open(node.data().resolve("access"));
-        }
         Instant now = Instant.now();
         // Signed by its own CA, whose key is not stored: it only means that no other certificate matches.
         Identity byDefault = CertificateAuthority.create(NAME, now).server(NAME, List.of(NAME), now);
-        IngressProxy.Parts parts = new IngressProxy.Parts(
-                settings,
+        List<String> ranges = Stream.of("troupe.joining.pod-cidr", "troupe.joining.service-cidr")
+                .flatMap(setting -> IpRanges.parse(config.getString(setting)).networks().stream())
+                .map(IpNetwork::toString)
+                .toList();
+        NodeProxy.Parts parts = new NodeProxy.Parts(
+                IngressSettings.from(config),
                 node.name(),
                 node.address(),
+                ranges,
                 byDefault.certificatePem(),
                 byDefault.keyPem(),
+                supervisor(config, node),
                 context.feed(),
+                context.objects(),
                 context.events(),
+                context.clock(),
                 context.taken(),
-                context.reachability(),
-                ClusterAddresses.externalNames(context));
-        context.system().systemActorOf(IngressProxy.create(parts), "ingress", Props.empty());
+                context.reachability());
+        context.system().systemActorOf(NodeProxy.create(parts), "ingress", Props.empty());
+        PrometheusRegistry.defaultRegistry.register(ProxyTraffic.of(node.run()));
+        RecentRequests.readFrom(namespace -> ProxyTraffic.recent(node.run(), namespace));
+    }
+
+    private static ProxySupervisor supervisor(Config config, NodeConfig node) {
+        try {
+            return new ProxySupervisor(
+                    node.run(),
+                    new ProxyCommand(config, ProxyCommand.ownJar(), node.data().resolve("access")));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot prepare the proxy for Ingresses: " + Failures.text(e), e);
+        }
     }
 }

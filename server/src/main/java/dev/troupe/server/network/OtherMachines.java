@@ -2,12 +2,12 @@ package dev.troupe.server.network;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.network.NetworkPart;
+import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.dns.ClusterDns;
 import dev.troupe.service.dns.DnsFailover;
 import dev.troupe.service.plan.DnsFailoverScript;
-import dev.troupe.service.plan.PeerMachine;
 import dev.troupe.vxlan.plan.Peer;
 import dev.troupe.vxlan.plan.Vtep;
 import java.io.IOException;

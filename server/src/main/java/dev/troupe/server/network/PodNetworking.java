@@ -49,7 +49,6 @@ public record PodNetworking(
         LoadBalancerWiring.start(context, proxy::machineAddresses);
         policies.start(context, withStaticPods, dns.address());
         IngressWiring.start(context);
-        GatewayWiring.start(context);
         HostWatch.start(context, overlay, proxy);
         overlay.offerAddedFamily(context);
     }

@@ -15,13 +15,14 @@ import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.registry.RegistrySettings;
 import dev.troupe.scheduler.SchedulerSettings;
 import dev.troupe.server.logging.NodeLogEncoder;
 import dev.troupe.server.network.PluginWiring;
 import dev.troupe.server.tracing.TracingSettings;
 import dev.troupe.service.certificate.plan.CertificateSettings;
-import dev.troupe.service.ingress.IngressSettings;
+import dev.troupe.service.proxy.ProxyCommand;
 import dev.troupe.serviceaccount.KeySchedule;
 import dev.troupe.vxlan.OverlaySettings;
 import dev.troupe.vxlan.encryption.EncryptionSettings;
@@ -38,6 +39,7 @@ public final class SettingsTrial {
             CertificateSettings::from,
             CriSettings::from,
             IngressSettings::from,
+            ProxyCommand::check,
             JoiningSettings::from,
             KeySchedule::from,
             LeaseSettings::from,

@@ -2,7 +2,7 @@ package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
-import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.protocol.network.PeerMachine;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -2,6 +2,7 @@ package dev.troupe.service.plan;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.protocol.network.PeerMachine;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

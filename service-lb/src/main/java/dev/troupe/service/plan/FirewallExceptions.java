@@ -3,6 +3,7 @@ package dev.troupe.service.plan;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.protocol.network.PeerMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

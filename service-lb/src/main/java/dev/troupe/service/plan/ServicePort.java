@@ -6,6 +6,8 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
+import dev.troupe.protocol.network.PeerMachine;
+import dev.troupe.protocol.network.ReachableEndpoints;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** What the proxy does with a request, whether an Ingress or a Gateway's route has matched it. */
+/** The node's side of the proxy for Ingresses and Gateways: it collects the routes, and supervises the process. */
 @NullMarked
 package dev.troupe.service.proxy;
 

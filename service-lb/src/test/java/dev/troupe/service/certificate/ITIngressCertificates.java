@@ -15,19 +15,15 @@ import dev.troupe.pki.Pem;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.network.IngressCertificates;
-import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.service.Reachability;
-import dev.troupe.service.adapter.TakenPorts;
+import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.service.certificate.plan.CertificateSettings;
 import dev.troupe.service.certificate.plan.Issued;
-import dev.troupe.service.ingress.IngressProxy;
-import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.service.ingress.TlsSecrets;
-import dev.troupe.service.ingress.adapter.ExternalNames;
+import dev.troupe.service.proxy.LocalProxy;
 import dev.troupe.testkit.FreePorts;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.Metrics;
+import dev.troupe.testkit.TlsSecrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,7 +35,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -268,20 +263,11 @@ final class ITIngressCertificates {
     }
 
     private void startProxy() {
-        TlsSecrets.Pair byDefault = TlsSecrets.make("default.example");
         String ports =
                 "troupe.ingress { event-loops = 1, http-port = %d, https-port = %d }".formatted(httpPort, httpsPort);
-        testKit.spawn(IngressProxy.create(new IngressProxy.Parts(
-                IngressSettings.from(ConfigFactory.parseString(ports).withFallback(ConfigFactory.load())),
-                "node-1",
-                "127.0.0.1",
-                byDefault.certificate(),
-                byDefault.key(),
-                cluster,
-                EventRecorder.NONE,
-                new TakenPorts(),
-                new Reachability(NodeLease.FOREVER, cluster::catchUp, machine -> true),
-                new ExternalNames(name -> List.of(), () -> address -> Optional.empty(), Runnable::run))));
+        IngressSettings settings =
+                IngressSettings.from(ConfigFactory.parseString(ports).withFallback(ConfigFactory.load()));
+        new LocalProxy(testKit, settings, LocalProxy.NO_NAMES).start("node-1", cluster, EventRecorder.NONE);
         Pebble.awaitPort(httpPort);
     }
 

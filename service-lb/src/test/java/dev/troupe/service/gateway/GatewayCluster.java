@@ -16,13 +16,12 @@ import dev.troupe.api.Resources;
 import dev.troupe.customresource.CustomDefinition;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.network.Gateways;
-import dev.troupe.protocol.node.NodeLease;
-import dev.troupe.service.Reachability;
-import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.service.ingress.TlsSecrets;
+import dev.troupe.proxy.engine.IngressSettings;
+import dev.troupe.service.proxy.LocalProxy;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.TlsSecrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -94,14 +93,7 @@ final class GatewayCluster implements AutoCloseable {
         IngressSettings settings =
                 IngressSettings.from(ConfigFactory.parseString("troupe.ingress { event-loops = 1, " + further + " }")
                         .withFallback(ConfigFactory.load()));
-        testKit.spawn(GatewayProxy.create(new GatewayProxy.Parts(
-                settings,
-                NODE.name(),
-                objects,
-                objects,
-                InstantSource.system(),
-                new TakenPorts(),
-                new Reachability(NodeLease.FOREVER, objects::catchUp, machine -> true))));
+        new LocalProxy(testKit, settings, LocalProxy.NO_NAMES).start(NODE.name(), objects, EventRecorder.NONE);
     }
 
     /** @param name {@code namespace/name}, or a name */

@@ -7,7 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.Gateways;
-import dev.troupe.service.gateway.plan.ProxyPorts;
+import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import dev.troupe.testkit.ActorTime;
 import java.time.Duration;
 import java.util.List;

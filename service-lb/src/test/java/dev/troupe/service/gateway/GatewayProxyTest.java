@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.httpproxy.EventLoops;
+import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import dev.troupe.service.gateway.GatewayRequests.Answer;
-import dev.troupe.service.gateway.plan.ProxyPorts;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -9,13 +9,13 @@ import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.service.Reachability;
+import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.ingress.adapter.ExternalNames;
+import dev.troupe.service.proxy.LocalProxy;
 import dev.troupe.testkit.FreePorts;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.TlsSecrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +26,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -53,7 +52,7 @@ final class IngressProxyTest {
     private final int httpPort = FreePorts.next();
     private final int httpsPort = FreePorts.next();
     private final List<String> events = new CopyOnWriteArrayList<>();
-    private final TakenPorts taken = new TakenPorts();
+    private TakenPorts taken;
     private HttpServer pod;
 
     @BeforeEach
@@ -70,22 +69,11 @@ final class IngressProxyTest {
             exchange.close();
         });
         pod.start();
-        TlsSecrets.Pair byDefault = TlsSecrets.make("default.example");
         IngressSettings settings = IngressSettings.from(
                 ConfigFactory.parseString("troupe.ingress { http-port = %d, https-port = %d, connect-timeout = 5s }"
                                 .formatted(httpPort, httpsPort))
                         .withFallback(ConfigFactory.load()));
-        testKit.spawn(IngressProxy.create(new IngressProxy.Parts(
-                settings,
-                "node-1",
-                "127.0.0.1",
-                byDefault.certificate(),
-                byDefault.key(),
-                cluster,
-                this::record,
-                taken,
-                new Reachability(NodeLease.FOREVER, cluster::catchUp, machine -> true),
-                new ExternalNames(name -> List.of(), () -> address -> Optional.empty(), Runnable::run))));
+        taken = new LocalProxy(testKit, settings, LocalProxy.NO_NAMES).start("node-1", cluster, this::record).taken;
         cluster.create(object("networking.k8s.io/v1", "IngressClass", "", "ours", """
             {"spec": {"controller": "troupe.dev/ingress"}}\
             """));
@@ -327,6 +315,17 @@ final class IngressProxyTest {
         cluster.remove(new ResourceKey("pods", "others", "proxy"));
         awaitPage("www.shop.example", "200 ");
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(taken.told()).isEmpty());
+    }
+
+    @Test
+    void reportsAPodWhoseHostPortHidesTheProxy() {
+        createIngress("ours");
+        cluster.put(object("v1", "Pod", "others", "proxy", """
+            {"spec": {"nodeName": "node-1", "containers": [{"ports": [{"containerPort": 8080, "hostPort": %d}]}]}}\
+            """.formatted(httpPort)));
+        String warning = " Warning IngressPortTaken the pod others/proxy takes port " + httpPort
+                + " of node node-1 with a hostPort, so requests to that port do not reach Troupe's Ingresses";
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(events).contains("web" + warning, "proxy" + warning));
     }
 
     private void awaitEvent(String message) {

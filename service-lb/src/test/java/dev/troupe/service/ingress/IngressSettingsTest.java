@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.proxy.engine.IngressSettings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

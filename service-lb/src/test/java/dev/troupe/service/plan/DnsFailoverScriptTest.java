@@ -3,6 +3,7 @@ package dev.troupe.service.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.protocol.network.PeerMachine;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.network.PeerMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

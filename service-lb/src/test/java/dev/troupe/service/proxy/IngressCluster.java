@@ -7,17 +7,14 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.httpproxy.EventLoops;
+import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.network.IngressClasses;
-import dev.troupe.protocol.node.NodeLease;
-import dev.troupe.service.Reachability;
-import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.ingress.IngressProxy;
-import dev.troupe.service.ingress.IngressSettings;
-import dev.troupe.service.ingress.TlsSecrets;
-import dev.troupe.service.ingress.adapter.ExternalNames;
-import dev.troupe.service.ingress.plan.ExternalAddresses;
+import dev.troupe.proxy.engine.IngressSettings;
+import dev.troupe.proxy.ingress.adapter.ExternalNames;
+import dev.troupe.proxy.ingress.plan.ExternalAddresses;
 import dev.troupe.testkit.FreePorts;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.TlsSecrets;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
@@ -51,6 +48,7 @@ final class IngressCluster implements AutoCloseable {
     private static final String LOCAL = "127.0.0.1";
 
     final InMemoryCluster objects = new InMemoryCluster(InstantSource.system());
+    final LocalProxy proxy;
     final int http = FreePorts.next();
     final int https = FreePorts.next();
     final Vertx vertx = EventLoops.start(1);
@@ -83,24 +81,18 @@ final class IngressCluster implements AutoCloseable {
     /** Outside names lead to the loopback interface, except {@code *.home.example}, which leads to the cluster. */
     IngressCluster(String settings) {
         IpAddress node = IpAddress.parse("192.0.2.1");
-        testKit.spawn(IngressProxy.create(new IngressProxy.Parts(
+        proxy = new LocalProxy(
+                testKit,
                 IngressSettings.from(ConfigFactory.parseString(
                                 "troupe.ingress { event-loops = 1, connect-timeout = 60s, http-port = %d, https-port = %d, %s }"
                                         .formatted(http, https, settings))
                         .withFallback(ConfigFactory.load())),
-                "node-1",
-                LOCAL,
-                certificate.certificate(),
-                certificate.key(),
-                objects,
-                (_, _, _, _, _, _) -> {},
-                new TakenPorts(),
-                new Reachability(NodeLease.FOREVER, objects::catchUp, machine -> true),
                 new ExternalNames(
                         name -> List.of(name.endsWith(".home.example") ? node : IpAddress.parse(LOCAL)),
                         () -> address ->
                                 address.equals(node) ? Optional.of(ExternalAddresses.OF_CLUSTER) : Optional.empty(),
-                        Runnable::run))));
+                        Runnable::run));
+        proxy.start("node-1", objects, EventRecorder.NONE);
         ingressClass("troupe");
         service("shop/web", pod("web", false));
     }

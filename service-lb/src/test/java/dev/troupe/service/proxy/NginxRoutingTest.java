@@ -315,8 +315,9 @@ final class NginxRoutingTest {
         assertThat(List.of(requests("200"), durations())).containsOnly(0.0);
     }
 
-    private static double requests(String code) {
+    private double requests(String code) {
         return Metrics.value(
+                cluster.proxy.traffic().collect(),
                 "troupe_proxy_requests",
                 "kind",
                 "Ingress",
@@ -330,8 +331,15 @@ final class NginxRoutingTest {
                 code);
     }
 
-    private static double durations() {
+    private double durations() {
         return Metrics.value(
-                "troupe_proxy_response_duration_seconds", "kind", "Ingress", "namespace", "shop", "route", "counted");
+                cluster.proxy.traffic().collect(),
+                "troupe_proxy_response_duration_seconds",
+                "kind",
+                "Ingress",
+                "namespace",
+                "shop",
+                "route",
+                "counted");
     }
 }

@@ -69,7 +69,7 @@ final class IngressBenchmark implements Callable<Integer> {
                     await(each);
                 }
                 Way direct = new Way("direct", bare, List.of());
-                Way troupe = new Way("ingress", ours, List.of(jvm(cluster.pid())));
+                Way troupe = new Way("ingress", ours, proxy(cluster.pid()));
                 Way peer = new Way("nginx", theirs, nginx.processes());
                 String load = "ingress n=" + count + " c=" + callers;
                 direct.run(count, callers); // The client is warm from here on.
@@ -84,8 +84,16 @@ final class IngressBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private static ProcessHandle jvm(long pid) {
-        return ProcessHandle.of(pid).orElseThrow(() -> new IllegalStateException("the node has ended"));
+    /** With its keeper. The node has started them for this benchmark's Ingress. */
+    private static List<ProcessHandle> proxy(long node) {
+        List<ProcessHandle> found = ProcessHandle.of(node).stream()
+                .flatMap(ProcessHandle::descendants)
+                .filter(process -> process.info().commandLine().orElse("").contains("ProxyMain"))
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalStateException("the node has ended, or its proxy is from an earlier run");
+        }
+        return found;
     }
 
     private static String round(Way direct, Way troupe, Way peer, int count, int callers) throws InterruptedException {

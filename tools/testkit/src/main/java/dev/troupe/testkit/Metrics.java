@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 
 /** Reads the metrics of this process. They count since its start, so tests compare two values or use own labels. */
 public final class Metrics {
@@ -18,8 +19,13 @@ public final class Metrics {
      * @param labels names and values
      */
     public static double value(String name, String... labels) {
+        return value(PrometheusRegistry.defaultRegistry.scrape(), name, labels);
+    }
+
+    /** The same among these metrics. */
+    public static double value(MetricSnapshots metrics, String name, String... labels) {
         Labels wanted = Labels.of(labels);
-        return PrometheusRegistry.defaultRegistry.scrape().stream()
+        return metrics.stream()
                 .filter(metric -> metric.getMetadata().getName().equals(name))
                 .flatMap(metric -> metric.getDataPoints().stream())
                 .filter(point -> point.getLabels().equals(wanted))

@@ -2,16 +2,18 @@ package dev.troupe.protocol.metrics;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** Counts the requests of this node's proxies by pod, for guarded rollouts. Safe for use by many threads. */
+/** Counts the requests of a proxy by pod, for guarded rollouts. Safe for use by many threads. */
 public final class RecentRequests {
-    /** The one of this process. Like the registry of metrics, it needs no wiring. */
-    public static final RecentRequests OF_NODE = new RecentRequests(System::nanoTime);
-
     /** On a node's port, without the leading slash. It takes the parameter {@code namespace}. */
     public static final String PATH = "troupe/requests";
+
+    /** Like the registry of metrics, it belongs to the process. */
+    private static volatile Function<String, Map<String, RequestCounts>> proxy = _ -> Map.of();
 
     private final LongSupplier nanos;
     private final Map<Target, Ring> rings = new ConcurrentHashMap<>();
@@ -54,6 +56,16 @@ public final class RecentRequests {
 
     public RecentRequests(LongSupplier nanos) {
         this.nanos = nanos;
+    }
+
+    /** Sets how {@link #ofNode} asks the proxy's process. */
+    public static void readFrom(Function<String, Map<String, RequestCounts>> source) {
+        proxy = source;
+    }
+
+    /** What {@link #of} returns in this node's proxy. */
+    public static CompletableFuture<Map<String, RequestCounts>> ofNode(String namespace) {
+        return CompletableFuture.supplyAsync(() -> proxy.apply(namespace), Thread::startVirtualThread);
     }
 
     /** @param service {@code NAMESPACE/NAME} */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The names of Gateway API, and the objects to which a Gateway may refer. Its kinds are custom resources that users install.
@@ -28,6 +29,11 @@ public final class Gateways {
 
     /** All that Troupe reads. */
     public static final List<String> RESOURCES = List.of(CLASSES, GRANTS, GATEWAYS, HTTP_ROUTES, GRPC_ROUTES);
+
+    /** These and the resources of Ingresses: all that decides where the proxy sends a request. */
+    public static final List<String> ROUTING = Stream.concat(
+                    Stream.of(Resources.INGRESS_CLASSES, Resources.INGRESSES), RESOURCES.stream())
+            .toList();
 
     /** The controller name in Troupe's classes. */
     public static final String CONTROLLER = "troupe.dev/gateway";

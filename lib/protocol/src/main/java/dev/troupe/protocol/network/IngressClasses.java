@@ -34,6 +34,8 @@ public final class IngressClasses {
     /** On a class: the other namespaces whose Services its Ingresses may ask for authentication, or {@code *}. */
     public static final String AUTH_NAMESPACES = "troupe.dev/auth-namespaces";
 
+    public static final String OPEN_PORTS = "troupe.dev/ingress-ports";
+
     private IngressClasses() {}
 
     /** The class of an Ingress; empty if it has none. */

@@ -116,4 +116,12 @@ public final class ServiceEndpoints {
         String protocol = Json.text(port, "protocol");
         return protocol.isEmpty() || protocol.equals(TCP);
     }
+
+    /** The Service of an EndpointSlice; the slice itself if it has none. */
+    public static ResourceKey serviceOf(StoredObject slice) {
+        String service = slice.header().labels().getOrDefault(SERVICE_LABEL, "");
+        return service.isEmpty()
+                ? slice.key()
+                : new ResourceKey(Resources.SERVICES, slice.key().namespace(), service);
+    }
 }

@@ -1,4 +1,4 @@
-/** Pure decisions of the Ingress proxy: the Service for a request, and the certificate for a name. */
+/** Decisions about the status of Ingresses. */
 @NullMarked
 package dev.troupe.service.ingress.plan;
 

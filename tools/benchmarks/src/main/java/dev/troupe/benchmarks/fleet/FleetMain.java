@@ -6,7 +6,7 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.pki.Identity;
-import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.protocol.network.PeerMachine;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

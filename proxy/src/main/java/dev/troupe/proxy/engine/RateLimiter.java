@@ -1,0 +1,50 @@
+package dev.troupe.proxy.engine;
+
+import dev.troupe.routes.RateLimit;
+import dev.troupe.routes.RouteName;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Counts the requests of each client to each route that has a {@link RateLimit}. */
+final class RateLimiter {
+    /** Beyond this, the client that has been away longest is forgotten. */
+    private static final int MOST_CLIENTS = 1 << 16;
+
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+
+    private final LinkedHashMap<Client, Due> due = new LinkedHashMap<>();
+    private final Map<Client, Integer> running = new HashMap<>();
+
+    record Client(RouteName route, String address) {}
+
+    /** When the requests so far would have been sent, at exactly the rate for each second and for each minute. */
+    private record Due(long bySecondNanos, long byMinuteNanos) {}
+
+    /** Counts a request if it may pass. If the limit has {@code concurrent}, {@link #release} must follow. */
+    synchronized boolean admit(Client client, RateLimit limit, long nowNanos) {
+        Due before = due.getOrDefault(client, new Due(nowNanos, nowNanos));
+        long bySecond = Math.max(0, before.bySecondNanos() - nowNanos);
+        long byMinute = Math.max(0, before.byMinuteNanos() - nowNanos);
+        boolean admitted = bySecond <= limit.burst() * SECOND
+                && byMinute <= limit.burst() * MINUTE
+                && (limit.concurrent() == 0 || running.getOrDefault(client, 0) < limit.concurrent());
+        Due after = new Due(
+                nowNanos + (limit.perSecond() == 0 ? 0 : bySecond + SECOND / limit.perSecond()),
+                nowNanos + (limit.perMinute() == 0 ? 0 : byMinute + MINUTE / limit.perMinute()));
+        due.putLast(client, admitted ? after : before);
+        if (due.size() > MOST_CLIENTS) {
+            due.pollFirstEntry();
+        }
+        if (admitted && limit.concurrent() > 0) {
+            running.merge(client, 1, Integer::sum);
+        }
+        return admitted;
+    }
+
+    synchronized void release(Client client) {
+        running.computeIfPresent(client, (_, count) -> count == 1 ? null : count - 1);
+    }
+}

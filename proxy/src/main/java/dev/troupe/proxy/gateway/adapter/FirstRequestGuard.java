@@ -1,0 +1,52 @@
+package dev.troupe.proxy.gateway.adapter;
+
+import dev.troupe.proxy.engine.IngressSettings;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Limits the number and the age of connections that have not sent a request yet. On a port that also speaks HTTP/2 without TLS,
+ * Vert.x reports a connection only when it knows the protocol, so a silent client would stay for ever.
+ */
+@ChannelHandler.Sharable
+public final class FirstRequestGuard extends ChannelInboundHandlerAdapter {
+    private final Map<Channel, ScheduledFuture<?>> waiting = new ConcurrentHashMap<>();
+    private final IngressSettings settings;
+
+    public FirstRequestGuard(IngressSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel channel = (Channel) accepted;
+        if (waiting.size() >= settings.maxConnections()) {
+            channel.unsafe().closeForcibly();
+            return;
+        }
+        Runnable close = channel::close;
+        waiting.put(
+                channel,
+                context.executor().schedule(close, settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS));
+        context.fireChannelRead(channel);
+        channel.closeFuture().addListener(closed -> release(channel));
+    }
+
+    public void begun(HttpServerRequest request) {
+        release(((ConnectionBase) request.connection()).channel());
+    }
+
+    private void release(Channel channel) {
+        if (waiting.remove(channel) instanceof ScheduledFuture<?> timer) {
+            timer.cancel(false);
+        }
+    }
+}

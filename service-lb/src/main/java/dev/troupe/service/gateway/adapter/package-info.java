@@ -1,5 +1,0 @@
-/** The sockets and certificates of Gateways on a node. */
-@NullMarked
-package dev.troupe.service.gateway.adapter;
-
-import org.jspecify.annotations.NullMarked;

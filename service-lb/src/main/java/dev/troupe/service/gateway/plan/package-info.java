@@ -1,5 +1,0 @@
-/** What Gateways and their routes mean: which listeners and routes count, where a request goes, and their status. */
-@NullMarked
-package dev.troupe.service.gateway.plan;
-
-import org.jspecify.annotations.NullMarked;
