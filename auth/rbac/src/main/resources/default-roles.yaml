@@ -588,6 +588,9 @@ roles:
     rules:
       - read networking.k8s.io ingresses
       - update,patch networking.k8s.io ingresses/status
+      - read,create core services
+      - update core services troupe-ingress
+      - read,create,update,delete discovery.k8s.io endpointslices
     accounts: [kube-system/ingress-status-controller]
   system:controller:ingress-certificate-controller:
     rules:

@@ -9,6 +9,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.PeerMachine;
+import dev.troupe.service.plan.ServiceSpecs;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -34,7 +35,8 @@ public record EndpointProbe(ChangeFeed feed) implements Predicate<PeerMachine> {
     @Override
     public boolean test(PeerMachine machine) {
         List<InetSocketAddress> endpoints = new ArrayList<>();
-        FeedFilter slices = FeedFilter.of(Resources.ENDPOINT_SLICES).matching(slice -> slice.mentions(machine.node()));
+        FeedFilter slices = FeedFilter.of(Resources.ENDPOINT_SLICES)
+                .matching(slice -> slice.mentions(machine.node()) && !ServiceSpecs.leadsToProxies(slice.view()));
         for (StoredObject slice : feed.list(slices).objects()) {
             for (JsonNode port : slice.view().path("ports")) {
                 if (Json.text(port, "protocol").equals("TCP")

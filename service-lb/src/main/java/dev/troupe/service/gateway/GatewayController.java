@@ -14,6 +14,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.StoredObject;
@@ -242,7 +243,7 @@ public final class GatewayController implements Reconciler<String> {
                     key.namespace(),
                     ObjectMetaView.of(slice).name());
             wanted.add(sliceKey);
-            writes.add(slice(sliceKey, slice, present));
+            writes.add(writeSlice(parts.feed(), writer, sliceKey, slice, present));
         }
         boolean balanced = !GatewayService.balancers(present).isEmpty();
         Duration wait =
@@ -261,8 +262,10 @@ public final class GatewayController implements Reconciler<String> {
                                 : " has no address of an IPAddressPool; clients outside the cluster can use its node ports"));
     }
 
-    private CompletionStage<ReconcileResult> slice(ResourceKey key, ObjectNode slice, StoredObject service) {
-        StoredObject present = parts.feed().find(key).orElse(null);
+    /** Creates or corrects one of {@link GatewayService#slices}. */
+    public static CompletionStage<ReconcileResult> writeSlice(
+            ChangeFeed feed, ObjectWriter writer, ResourceKey key, ObjectNode slice, StoredObject service) {
+        StoredObject present = feed.find(key).orElse(null);
         if (present == null) {
             return ReconcileResult.of(writer.create(key, slice));
         }

@@ -29,8 +29,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Writes into each Ingress of Troupe's class where it is served: the addresses of all ready nodes. What cannot be served
- * gets an event when it appears.
+ * Writes into each Ingress of Troupe's class where it is served: the addresses of the {@link IngressService}, or else
+ * those of all ready nodes. What cannot be served gets an event when it appears.
  */
 public final class IngressStatusController implements Reconciler<ResourceKey> {
     private static final List<FeedFilter> WATCHED = Stream.of(
@@ -40,6 +40,7 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
 
     private final Controller.Context parts;
     private final ObjectWriter writer;
+    private final IngressService service;
     private final Map<String, List<String>> addressesOfNode = new HashMap<>();
     private final Map<ResourceKey, List<Problem>> reported = new HashMap<>();
 
@@ -51,11 +52,12 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
     private IngressStatusController(Controller.Context parts) {
         this.parts = parts;
         this.writer = new ObjectWriter(parts, "ingress-status-controller");
+        this.service = new IngressService(parts.feed(), writer);
     }
 
     @Override
     public List<FeedFilter> watched() {
-        return WATCHED;
+        return Stream.concat(WATCHED.stream(), Stream.of(IngressService.SLICES)).toList();
     }
 
     @Override
@@ -66,26 +68,32 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
                 reported.remove(key);
             }
             queue.accept(key);
-        } else if (key.resource().equals(Resources.SERVICES)) {
+        } else if (key.resource().equals(Resources.ENDPOINT_SLICES)) {
+            queue.accept(IngressService.KEY);
+        } else if (key.resource().equals(Resources.SERVICES) && !key.equals(IngressService.KEY)) {
             FeedFilter neighbours = FeedFilter.of(Resources.INGRESSES).inNamespace(key.namespace());
             parts.feed().list(neighbours).objects().forEach(each -> queue.accept(each.key()));
-        } else if (key.resource().equals(Resources.INGRESS_CLASSES) || nodeChanged(change)) {
+        } else if (!key.resource().equals(Resources.NODES) || nodeChanged(change)) {
+            queue.accept(IngressService.KEY);
             parts.feed().list(FeedFilter.of(Resources.INGRESSES)).objects().forEach(each -> queue.accept(each.key()));
         }
     }
 
-    /** Whether the addresses of ready nodes have changed. */
+    /** Whether the addresses of ready nodes, or their ports, have changed. */
     private boolean nodeChanged(Change change) {
         String name = change.object().key().name();
         List<String> now = change.type() == Change.Type.DELETED
                 ? List.of()
                 : IngressStatus.addresses(change.object().asNode());
         List<String> before = now.isEmpty() ? addressesOfNode.remove(name) : addressesOfNode.put(name, now);
-        return !now.equals(before == null ? List.of() : before);
+        return service.nodeChanged(change) || !now.equals(before == null ? List.of() : before);
     }
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
+        if (key.equals(IngressService.KEY)) {
+            return service.reconcile();
+        }
         StoredObject ingress = parts.feed().find(key).orElse(null);
         if (ingress == null || ingress.header().terminating()) {
             return ReconcileResult.nothing();
@@ -95,8 +103,10 @@ public final class IngressStatusController implements Reconciler<ResourceKey> {
         if (!IngressClasses.isOurs(tree, parts.feed())) {
             return ReconcileResult.nothing(); // another controller serves it, and writes its status
         }
-        TreeSet<String> all = new TreeSet<>();
-        addressesOfNode.values().forEach(all::addAll);
+        TreeSet<String> all = new TreeSet<>(service.addresses());
+        if (all.isEmpty()) {
+            addressesOfNode.values().forEach(all::addAll);
+        }
         ArrayNode wanted = IngressStatus.of(all);
         JsonNode present = tree.at("/status/loadBalancer/ingress");
         if (present.equals(wanted) || (wanted.isEmpty() && present.isMissingNode())) {

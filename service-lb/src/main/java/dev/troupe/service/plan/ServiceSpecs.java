@@ -23,6 +23,15 @@ public final class ServiceSpecs {
     /** Labels of Services for another proxy, or for none: as in Kubernetes' own proxy, any value counts. */
     private static final List<String> NOT_OURS = List.of("service.kubernetes.io/service-proxy-name", HEADLESS_LABEL);
 
+    /** The label that names the controller of an EndpointSlice. */
+    public static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+
+    /** Its value for Gateways. */
+    public static final String GATEWAYS = "gateway.troupe.dev";
+
+    /** Its value for Ingresses. */
+    public static final String INGRESSES = "ingress.troupe.dev";
+
     private ServiceSpecs() {}
 
     /** Whether nodes balance it; a label can exclude it. */
@@ -121,5 +130,11 @@ public final class ServiceSpecs {
             IpAddress.read(address).ifPresent(addresses::add);
         }
         return addresses;
+    }
+
+    /** Whether the endpoints of a slice are the nodes' proxies, and not pods. */
+    public static boolean leadsToProxies(JsonNode slice) {
+        String manager = ObjectMetaView.of(slice).labels().get(MANAGED_BY);
+        return GATEWAYS.equals(manager) || INGRESSES.equals(manager);
     }
 }

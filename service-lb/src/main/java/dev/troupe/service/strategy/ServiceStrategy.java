@@ -13,6 +13,7 @@ import dev.troupe.engine.Allocator;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.allocator.ServiceRanges;
+import dev.troupe.service.ingress.IngressService;
 import dev.troupe.service.plan.BalancerAnnotations;
 import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.ServiceSpecs;
@@ -63,6 +64,7 @@ public final class ServiceStrategy implements ResourceStrategy {
 
     @Override
     public void prepareCreate(ObjectNode object, Instant now) {
+        IngressService.preserveClientAddresses(object);
         object.putObject("status").putObject("loadBalancer");
         completeAddresses(MissingNode.getInstance(), object);
         if (ServiceSpecs.allocatesNodePorts(object)) {
@@ -72,6 +74,7 @@ public final class ServiceStrategy implements ResourceStrategy {
 
     @Override
     public void prepareUpdate(ObjectNode current, ObjectNode next) {
+        IngressService.preserveClientAddresses(next);
         JsonNode before = current.path("spec");
         if (next.get("spec") instanceof ObjectNode after) {
             if (!isExternalName(before)) {

@@ -9,6 +9,8 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.InMemoryCluster;
@@ -184,5 +186,70 @@ final class IngressStatusControllerTest {
                         "BackendNotFound: the Service web does not exist",
                         "BackendNotFound: the Service web has no TCP port 80",
                         "Closed: this Ingress is closed: its paths answer 403, because Troupe does not obey haproxy.org/auth-type");
+    }
+
+    private void listen(ResourceKey node, String ports) {
+        cluster.edit(node, tree -> tree.withObject("/metadata/annotations").put(IngressClasses.OPEN_PORTS, ports));
+    }
+
+    private List<String> endpoints() {
+        clock.pass(Duration.ofMinutes(1));
+        return cluster.list(IngressService.SLICES).objects().stream()
+                .map(StoredObject::view)
+                .flatMap(slice -> slice.path("endpoints")
+                        .valueStream()
+                        .map(endpoint -> "%s %s:%s %s"
+                                .formatted(
+                                        slice.at("/ports/0/name").asText(),
+                                        endpoint.at("/addresses/0").asText(),
+                                        slice.at("/ports/0/port"),
+                                        endpoint.at("/conditions/ready"))))
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void theServiceLeadsToTheOpenPorts() {
+        createClass();
+        createNode("first", "10.0.0.1");
+        createNode("second", "10.0.0.2");
+        listen(FIRST, "http=80,https=443");
+        begin();
+        assertThat(endpoints()).containsExactly("http 10.0.0.1:80 true", "https 10.0.0.1:443 true");
+        listen(SECOND, "http=8080,https=99999,ssh=22,=");
+        listen(FIRST, "http=80");
+        ready(FIRST, "Unknown");
+        assertThat(endpoints()).containsExactly("http 10.0.0.1:80 false", "http 10.0.0.2:8080 true");
+        cluster.edit(
+                IngressService.KEY, tree -> tree.withObject("/spec/selector").put("app", "other"));
+        assertThat(endpoints()).isEmpty();
+    }
+
+    @Test
+    void tellsTheAddressOfTheServiceOnceItHasOne() {
+        createClass();
+        createNode("first", "10.0.0.1");
+        createIngress("ours");
+        begin();
+        assertTold("10.0.0.1");
+        cluster.edit(IngressService.KEY, tree -> tree.withObject("/spec").put("type", "LoadBalancer"));
+        assertTold("10.0.0.1");
+        assertThat(cluster.existing(IngressService.KEY)
+                        .view()
+                        .at("/spec/externalTrafficPolicy")
+                        .asText())
+                .isEqualTo("Local");
+        cluster.edit(
+                IngressService.KEY, tree -> tree.withArray("/spec/externalIPs").add("10.0.0.90"));
+        assertTold("10.0.0.90");
+        cluster.edit(
+                IngressService.KEY,
+                tree -> tree.withArray("/status/loadBalancer/ingress")
+                        .addObject()
+                        .put("ip", "10.0.0.91"));
+        assertTold("10.0.0.91");
+        cluster.remove(IngressService.KEY);
+        assertTold("10.0.0.1");
+        assertThat(cluster.find(IngressService.KEY)).isPresent();
     }
 }

@@ -185,4 +185,19 @@ class ServiceStrategyTest {
         service.putObject("metadata").put("name", "web");
         return StoredObject.of(new ResourceKey("services", "default", "web"), service);
     }
+
+    @Test
+    void theServiceOfIngressesNeverHidesItsClients() {
+        ObjectNode inside = service("{\"type\":\"ClusterIP\"}");
+        inside.putObject("metadata").put("namespace", "kube-system").put("name", "troupe-ingress");
+        ObjectNode outside = inside.deepCopy();
+        outside.withObject("/spec").put("type", "LoadBalancer");
+        strategy.prepareUpdate(inside, outside);
+        assertThat(outside.at("/spec/externalTrafficPolicy").asText()).isEqualTo("Local");
+
+        ObjectNode back = outside.deepCopy();
+        back.withObject("/spec").put("type", "ClusterIP");
+        strategy.prepareUpdate(outside, back);
+        assertThat(back.path("spec").has("externalTrafficPolicy")).isFalse();
+    }
 }

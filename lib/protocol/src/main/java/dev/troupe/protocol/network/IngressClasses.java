@@ -34,6 +34,9 @@ public final class IngressClasses {
     /** On a class: the other namespaces whose Services its Ingresses may ask for authentication, or {@code *}. */
     public static final String AUTH_NAMESPACES = "troupe.dev/auth-namespaces";
 
+    /** On a Node: the ports at which its proxy serves Ingresses, such as {@code http=80,https=443}. */
+    public static final String OPEN_PORTS = "troupe.dev/ingress-ports";
+
     private IngressClasses() {}
 
     /** The class of an Ingress; empty if it has none. */

@@ -12,6 +12,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.plan.ServiceSpecs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** The Service that gives a Gateway its addresses, and the EndpointSlices that lead from it to the nodes' proxies. */
 public final class GatewayService {
     /** The label of both; its value is {@link #MANAGER}. */
-    private static final String MANAGER_LABEL = "endpointslice.kubernetes.io/managed-by";
+    private static final String MANAGER_LABEL = ServiceSpecs.MANAGED_BY;
 
-    private static final String MANAGER = "gateway.troupe.dev";
+    private static final String MANAGER = ServiceSpecs.GATEWAYS;
 
     private static final String NAME_LABEL = Gateways.GROUP + "/gateway-name";
     /** The keys of labels and annotations that came from the Gateway, so that they can go with it. */
@@ -127,28 +128,47 @@ public final class GatewayService {
         List<ObjectNode> slices = new ArrayList<>();
         gateway.ports().forEach((number, listeners) -> {
             int target = ports.of(gateway, listeners.getFirst());
-            for (IpFamily family : IpFamily.values()) {
-                ArrayNode endpoints = endpoints(nodes, family, ports.claim(gateway, listeners.getFirst()));
-                if (!endpoints.isEmpty()) {
-                    String name = service.key().name()
-                            + '.'
-                            + number
-                            + '.'
-                            + family.apiName().toLowerCase(Locale.ROOT);
-                    ObjectNode slice = owned("discovery.k8s.io/v1", "EndpointSlice", name, service);
-                    Json.child(Json.child(slice, "metadata"), "labels")
-                            .put(MANAGER_LABEL, MANAGER)
-                            .put(ServiceEndpoints.SERVICE_LABEL, service.key().name());
-                    slice.put("addressType", family.apiName()).set("endpoints", endpoints);
-                    slice.putArray("ports")
-                            .addObject()
-                            .put("name", portName(number))
-                            .put("protocol", "TCP")
-                            .put("port", target);
-                    slices.add(slice);
-                }
-            }
+            String claim = ports.claim(gateway, listeners.getFirst());
+            slices.addAll(
+                    slices(service, MANAGER, new SlicePort(number.toString(), portName(number), target, claim), nodes));
         });
+        return slices;
+    }
+
+    /**
+     * A port of the proxies.
+     *
+     * @param id is part of the slices' names
+     * @param name that of the Service's port
+     * @param claim how a node says that it listens there
+     */
+    public record SlicePort(String id, String name, int target, String claim) {}
+
+    /** The slices of one port, one for each family. */
+    public static List<ObjectNode> slices(
+            StoredObject service, String manager, SlicePort port, Collection<ProxyNode> nodes) {
+        List<ObjectNode> slices = new ArrayList<>();
+        for (IpFamily family : IpFamily.values()) {
+            ArrayNode endpoints = endpoints(nodes, family, port.claim());
+            if (!endpoints.isEmpty()) {
+                String name = service.key().name()
+                        + '.'
+                        + port.id()
+                        + '.'
+                        + family.apiName().toLowerCase(Locale.ROOT);
+                ObjectNode slice = owned("discovery.k8s.io/v1", "EndpointSlice", name, service);
+                Json.child(Json.child(slice, "metadata"), "labels")
+                        .put(MANAGER_LABEL, manager)
+                        .put(ServiceEndpoints.SERVICE_LABEL, service.key().name());
+                slice.put("addressType", family.apiName()).set("endpoints", endpoints);
+                slice.putArray("ports")
+                        .addObject()
+                        .put("name", port.name())
+                        .put("protocol", "TCP")
+                        .put("port", port.target());
+                slices.add(slice);
+            }
+        }
         return slices;
     }
 
@@ -156,12 +176,16 @@ public final class GatewayService {
         ArrayNode endpoints = Json.array();
         for (ProxyNode node : nodes) {
             // A slice takes no more.
-            if (node.serves(claim)
+            if (node.claims().contains(claim)
                     && endpoints.size() < 1000
                     && node.addresses().get(family) instanceof String address) {
                 ObjectNode endpoint = endpoints.addObject().put("nodeName", node.name());
                 endpoint.putArray("addresses").add(address);
-                endpoint.putObject("conditions").put("ready", true);
+                ObjectNode conditions = endpoint.putObject("conditions").put("ready", node.ready());
+                if (!node.ready()) {
+                    // The proxy outlives a restart. Other nodes avoid such an endpoint, but its own node still uses it.
+                    conditions.put("serving", true).put("terminating", true);
+                }
                 // Pods use their own node's proxy, which sees their addresses.
                 endpoint.putObject("hints").putArray("forNodes").addObject().put("name", node.name());
             }

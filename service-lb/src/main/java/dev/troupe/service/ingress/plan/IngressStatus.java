@@ -1,6 +1,7 @@
 package dev.troupe.service.ingress.plan;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
@@ -17,10 +18,11 @@ public final class IngressStatus {
         return ready.exists() && !ready.isTrue() ? List.of() : node.status().internalIPs();
     }
 
-    /** {@code status.loadBalancer.ingress} for these addresses. */
+    /** {@code status.loadBalancer.ingress} for these addresses or hostnames. */
     public static ArrayNode of(SortedSet<String> addresses) {
         ArrayNode list = Json.array();
-        addresses.forEach(address -> list.addObject().put("ip", address));
+        addresses.forEach(
+                address -> list.addObject().put(IpAddress.read(address).isPresent() ? "ip" : "hostname", address));
         return list;
     }
 }
