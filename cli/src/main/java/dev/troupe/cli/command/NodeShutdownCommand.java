@@ -14,8 +14,10 @@ import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.loadbalancer.Handover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +68,8 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         extendTimeout(limit.plus(AFTER_PODS));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         if (pods) {
+            Handover.withdraw(
+                    run, new LabelledAddresses(NodeConfig.from(config).address()), new BirdProcess(run).wasStarted());
             Future<?> stopped = threads.submit(() -> {
                 ShutdownSocket.request(run);
                 return null;

@@ -46,6 +46,8 @@ public final class LocalNode {
         process().kill();
         killDatabase();
         new NodeCleanup(directory, cluster, node).stop();
+        // The namespace stays, but a real machine would lose the addresses of proxies.
+        Command.run(List.of("ip", "-n", bridge.namespace(node), "addr", "flush", "dynamic"));
     }
 
     /** Starts it, connected to the network; returns when it is Ready. */

@@ -136,9 +136,9 @@ while :; do
     stop_due_pods # first, because the programs below can take longer than the other nodes wait
     if $held; then
       [ "$address" = - ] || withdraw
-      # The addresses of load balancers, which other nodes have already taken over.
-      ip addr flush dev lo label lo:troupe 2>/dev/null
-      ip -o -6 addr show | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
+      # The addresses of load balancers, which other nodes have already taken over. Those of proxies have a lifetime, and stay.
+      ip addr flush dev lo permanent label lo:troupe 2>/dev/null
+      ip -o -6 addr show permanent | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
     fi
     held=false
     if $listed; then wait_ms=200; else wait_ms=1000; fi

@@ -254,4 +254,24 @@ class ITWatchdog {
         await().until(() -> !watchdog.isAlive());
         assertThat(Files.readAllLines(count)).hasSize(1);
     }
+
+    @Test
+    void leavesTheAddressesThatHaveALifetime() throws Exception {
+        Watchdog.write(folder.resolve("watchdog.sh"));
+        String script = """
+            ip link set lo up
+            ip addr add 192.0.2.1/32 dev lo label lo:troupe
+            ip addr add 192.0.2.2/32 dev lo label lo:troupe valid_lft 180 preferred_lft 180
+            ip addr add fd00::1/128 dev lo metric 7117 preferred_lft 0
+            ip addr add fd00::2/128 dev lo metric 7117 valid_lft 180 preferred_lft 0
+            bash %1$s/watchdog.sh %2$s %3$s %4$s - true
+            ip addr >%1$s/addresses
+            """.formatted(folder, state, exclusive, root);
+        assertThat(start(List.of("unshare", "--net", "sh", "-ec", script)).waitFor())
+                .isZero();
+        assertThat(folder.resolve("addresses"))
+                .content()
+                .contains("192.0.2.2", "fd00::2")
+                .doesNotContain("192.0.2.1", "fd00::1");
+    }
 }

@@ -15,6 +15,7 @@ import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.adapter.OtherFirewalls;
 import dev.troupe.service.bgp.plan.StrayPackets;
 import dev.troupe.service.plan.DnsFailoverScript;
+import dev.troupe.service.plan.HandoverScript;
 import dev.troupe.service.plan.NftablesScript;
 import dev.troupe.service.policy.plan.PolicyTable;
 import dev.troupe.vxlan.OverlaySettings;
@@ -59,7 +60,7 @@ public final class HostNetwork {
         for (IpFamily family : IpFamily.values()) {
             new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
         }
-        new NftCommand().apply(StrayPackets.remove());
+        new NftCommand().apply(StrayPackets.remove() + HandoverScript.remove());
         ForeignNetwork.removeRoutes();
         LabelledAddresses.clear();
         LinkAnnouncer.withdraw(dnsAddress);

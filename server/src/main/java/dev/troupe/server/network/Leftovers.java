@@ -12,6 +12,7 @@ import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.service.plan.DnsFailoverScript;
+import dev.troupe.service.plan.HandoverScript;
 import dev.troupe.service.plan.NftablesScript;
 import dev.troupe.service.policy.plan.PolicyTable;
 import dev.troupe.vxlan.OverlaySettings;
@@ -40,6 +41,7 @@ final class Leftovers {
             tables.append(switches.needsPacketRules() ? "" : NftablesScript.remove(family));
         }
         tables.append(switches.enabled(NetworkPart.NETWORK_POLICY) ? "" : PolicyTable.remove());
+        tables.append(switches.enabled(NetworkPart.LOAD_BALANCER) ? "" : HandoverScript.remove());
         if (!tables.isEmpty()) {
             new NftCommand().apply(tables.toString());
         }

@@ -13,6 +13,7 @@ import dev.troupe.service.bgp.BgpSpeaker;
 import dev.troupe.service.bgp.BgpStarter;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.bgp.plan.StrayPackets;
+import dev.troupe.service.loadbalancer.Handover;
 import dev.troupe.service.loadbalancer.LoadBalancerAnnouncer;
 import dev.troupe.service.loadbalancer.MachineAddressReport;
 import java.io.IOException;
@@ -58,6 +59,7 @@ final class LoadBalancerWiring {
                 context.feed(),
                 context.objects(),
                 context.lease(),
+                () -> Handover.isWithdrawn(context.node().run()),
                 context.clock(),
                 BgpSpeaker.INTERVAL,
                 context.blocking());
@@ -81,7 +83,14 @@ final class LoadBalancerWiring {
         }
         MachineAddressReport report = new MachineAddressReport(machineAddresses, context.objects(), context.clock());
         LoadBalancerAnnouncer.Parts parts = new LoadBalancerAnnouncer.Parts(
-                context.node().name(), new LabelledAddresses(own), beats, report, context.feed(), context.blocking());
+                context.node().name(),
+                new LabelledAddresses(own),
+                beats,
+                report,
+                context.feed(),
+                context.lease(),
+                () -> Handover.isWithdrawn(context.node().run()),
+                context.blocking());
         ActorRef<LoadBalancerAnnouncer.Command> announcer =
                 system.systemActorOf(LoadBalancerAnnouncer.create(parts), "load-balancer-announcer", Props.empty());
         CoordinatedShutdown.get(system)

@@ -5,6 +5,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.service.dns.ClusterDns;
+import dev.troupe.service.loadbalancer.Handover;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,6 +20,7 @@ public record PodNetworking(
     /** Creates the network; the packet rules are activated at their first use. The runtime reads {@code cniConfig}. */
     public static PodNetworking install(NodeConfig node, Config config, ClusterNetworkSource ranges, Path cniConfig)
             throws IOException {
+        Handover.reset(node.run());
         Leftovers.remove(node, config, cniConfig);
         OverlayWiring overlay = OverlayWiring.install(node, config, ranges, cniConfig);
         return new PodNetworking(

@@ -1,7 +1,10 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.IpAddress;
+import dev.troupe.host.network.Nftables;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.service.plan.HandoverScript;
 import dev.troupe.service.port.BalancerLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 
 /**
  * Addresses of load balancers on the loopback device, under their own label, so that all of them can be found and
@@ -25,7 +30,7 @@ import java.util.stream.Collectors;
  * node's link, and are recognised by a metric, which has no other effect.
  */
 public final class LabelledAddresses implements BalancerLink {
-    /** The label; the node's watchdog removes all addresses that have it. */
+    /** The label; the node's watchdog removes all addresses that have it and no lifetime. */
     public static final String LABEL = "lo:troupe";
 
     /** The watchdog knows it too. */
@@ -35,6 +40,10 @@ public final class LabelledAddresses implements BalancerLink {
             Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet6 (\\S+)/128 metric " + METRIC + " ");
     private static final Pattern ANY = Pattern.compile("^\\d+: \\S+\\s+inet6? ([0-9a-f.:]+)");
     private static final Path IPV6_ADDRESSES = Path.of("/proc/thread-self/net/if_inet6");
+
+    private static final FailureLog FAILURES =
+            new FailureLog(LoggerFactory.getLogger(LabelledAddresses.class), "load-balancer");
+    private static final int PING_MILLIS = 200;
 
     private final LinkAnnouncer link;
 
@@ -50,15 +59,36 @@ public final class LabelledAddresses implements BalancerLink {
 
     @Override
     public void take(String address) {
+        take(address, "forever");
+    }
+
+    @Override
+    public void keep(String address) {
+        take(address, Long.toString(LIFETIME.toSeconds()));
+    }
+
+    private void take(String address, String lifetime) {
         if (ofTheMachine().contains(IpAddress.parse(address))) {
             // It is the machine's own. With Troupe's mark it would be removed one day.
             return;
         }
         if (IpAddress.parse(address).isV4()) {
-            run("ip", "addr", "replace", address + "/32", "dev", "lo", "label", LABEL);
+            run(
+                    "ip",
+                    "addr",
+                    "replace",
+                    address + "/32",
+                    "dev",
+                    "lo",
+                    "label",
+                    LABEL,
+                    "valid_lft",
+                    lifetime,
+                    "preferred_lft",
+                    lifetime);
             link.announce(address);
         } else {
-            link.take(address, List.of("metric", METRIC));
+            link.take(address, List.of("metric", METRIC, "valid_lft", lifetime));
         }
     }
 
@@ -89,6 +119,43 @@ public final class LabelledAddresses implements BalancerLink {
             throw new UncheckedIOException(e);
         }
         return held;
+    }
+
+    @Override
+    public Set<String> kept() {
+        return addresses(line -> isOurs(line) && line.contains(" dynamic ")).stream()
+                .map(IpAddress::toString)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public boolean answers(String address) {
+        try {
+            return IpAddress.parse(address).toInetAddress().isReachable(PING_MILLIS);
+        } catch (IOException e) {
+            FAILURES.warn("ping", address, e);
+            return false;
+        }
+    }
+
+    @Override
+    public void passOn(String address, IpAddress former) {
+        try {
+            endHandover(IpAddress.parse(address));
+            new NftCommand().apply(HandoverScript.begin(IpAddress.parse(address), former));
+        } catch (IOException e) {
+            FAILURES.warn("preserve the connections to", address, e);
+        }
+    }
+
+    private static void endHandover(IpAddress address) throws IOException {
+        try {
+            new NftCommand().apply(HandoverScript.end(address));
+        } catch (IOException e) {
+            if (!Nftables.isMissing(e)) {
+                throw e;
+            }
+        }
     }
 
     /** The devices of the IPv6 addresses. This is asked several times a second, so {@code ip} only runs after a change. */
@@ -124,10 +191,17 @@ public final class LabelledAddresses implements BalancerLink {
 
     /** All other addresses of this machine. */
     public static Set<IpAddress> ofTheMachine() {
+        return addresses(line -> !isOurs(line));
+    }
+
+    private static boolean isOurs(String line) {
+        return line.contains(" " + LABEL) || MARKED.matcher(line).find();
+    }
+
+    private static Set<IpAddress> addresses(Predicate<String> lines) {
         return run("ip", "-o", "addr", "show")
                 .lines()
-                .filter(line ->
-                        !line.contains(" " + LABEL) && !MARKED.matcher(line).find())
+                .filter(lines)
                 .flatMap(line -> ANY.matcher(line).results())
                 .flatMap(found -> IpAddress.read(found.group(1)).stream())
                 .collect(Collectors.toSet());

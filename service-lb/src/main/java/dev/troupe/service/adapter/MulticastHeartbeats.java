@@ -3,6 +3,7 @@ package dev.troupe.service.adapter;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.service.plan.AddressClaim;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,7 +29,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
     private static final FailureLog FAILURES = new FailureLog(LOG, "load-balancer");
     private static final byte[] HERE = "troupe beat 1".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LEAVING = "troupe leave 1".getBytes(StandardCharsets.US_ASCII);
-    private static final int LARGEST = 64;
+    private static final int LARGEST = 65_535;
 
     private final DatagramChannel channel;
     private final DatagramChannel sender;
@@ -75,27 +76,40 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
 
     @Override
     public void send(boolean leaving) {
+        send(leaving ? LEAVING : HERE);
+    }
+
+    @Override
+    public void send(AddressClaim claim) {
+        send(claim.text().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void send(byte[] datagram) {
         try {
-            sender.send(ByteBuffer.wrap(leaving ? LEAVING : HERE), group);
+            sender.send(ByteBuffer.wrap(datagram), group);
         } catch (IOException e) {
             FAILURES.warn("send a heartbeat to", group, e);
         }
     }
 
     @Override
-    public void listen(BiConsumer<String, Boolean> listener) {
-        Thread.ofVirtual().name("troupe-beats").start(() -> receive(listener));
+    public void listen(BiConsumer<String, Boolean> listener, BiConsumer<String, AddressClaim> claims) {
+        Thread.ofVirtual().name("troupe-beats").start(() -> receive(listener, claims));
     }
 
-    private void receive(BiConsumer<String, Boolean> listener) {
+    private void receive(BiConsumer<String, Boolean> listener, BiConsumer<String, AddressClaim> claims) {
         ByteBuffer buffer = ByteBuffer.allocate(LARGEST);
         while (channel.isOpen()) {
             try {
                 buffer.clear();
                 InetSocketAddress from = (InetSocketAddress) channel.receive(buffer);
                 byte[] said = Arrays.copyOf(buffer.array(), buffer.position());
-                if (from != null && (Arrays.equals(said, HERE) || Arrays.equals(said, LEAVING))) {
-                    listener.accept(IpAddress.of(from.getAddress()).toString(), Arrays.equals(said, LEAVING));
+                String source = IpAddress.of(from.getAddress()).toString();
+                if (Arrays.equals(said, HERE) || Arrays.equals(said, LEAVING)) {
+                    listener.accept(source, Arrays.equals(said, LEAVING));
+                } else {
+                    AddressClaim.read(new String(said, StandardCharsets.US_ASCII))
+                            .ifPresent(claim -> claims.accept(source, claim));
                 }
             } catch (ClosedChannelException closed) {
                 return;

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -84,6 +85,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
      * The dependencies of a speaker.
      *
      * @param node this node's name
+     * @param withdrawn whether the machine shuts down, which its Node shows only after its proxy has closed
      * @param interval see {@link #INTERVAL}
      * @param blocking runs tasks that block briefly
      */
@@ -94,6 +96,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
             ChangeFeed feed,
             ObjectClient objects,
             NodeLease lease,
+            BooleanSupplier withdrawn,
             InstantSource clock,
             Duration interval,
             Executor blocking) {
@@ -140,6 +143,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                 look();
             }
             case Tick _ -> {
+                changed |= parts.withdrawn().getAsBoolean();
                 ticksSinceWrite = Math.min(ticksSinceWrite + 1, TICKS_BETWEEN_WRITES);
                 look();
             }
@@ -178,10 +182,12 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         ChangeFeed feed = parts.feed();
         List<JsonNode> peers =
                 BgpPeers.of(parts.node(), feed).stream().map(StoredObject::view).toList();
+        List<BalancedServices.Address> addresses =
+                peers.isEmpty() || parts.withdrawn().getAsBoolean() ? List.of() : services.addresses();
         return feed.find(parts.nodeKey())
                 .filter(_ -> !peers.isEmpty())
                 .map(node -> SpeakerPlan.of(
-                        node.asNode(), peers, key -> feed.find(key).map(StoredObject::view), services.addresses()))
+                        node.asNode(), peers, key -> feed.find(key).map(StoredObject::view), addresses))
                 .orElse(SpeakerPlan.NONE);
     }
 

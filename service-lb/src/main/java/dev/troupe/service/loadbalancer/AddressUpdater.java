@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.port.BalancerLink;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -19,14 +20,19 @@ import org.slf4j.LoggerFactory;
 final class AddressUpdater {
     private static final Logger LOG = LoggerFactory.getLogger(AddressUpdater.class);
     private static final Step LIST = new Step(Action.LIST, "");
+    private static final Duration RENEWAL = Duration.ofSeconds(10);
 
     private final BalancerLink link;
     private final LongSupplier nanoTime;
     private final Map<Step, Failed> failed = new HashMap<>();
 
+    /** When each address with a lifetime was last renewed. */
+    private final Map<String, Long> renewed = new HashMap<>();
+
     private enum Action {
         LIST,
         ADD,
+        KEEP,
         ANNOUNCE,
         REMOVE
     }
@@ -44,25 +50,30 @@ final class AddressUpdater {
     /**
      * Makes the machine have these addresses only.
      *
+     * @param kept those of them that outlive the JVM
      * @param announceAll whether to announce also those that it has
      * @return whether the machine may have any address afterwards
      */
-    boolean update(Set<String> desired, boolean announceAll) {
+    boolean update(Set<String> desired, Set<String> kept, boolean announceAll) {
         attempt(LIST, () -> {
-            Set<Step> steps = steps(link.held(), desired, announceAll);
+            Set<Step> steps = steps(link.held(), desired, kept, announceAll);
+            renewed.keySet().retainAll(desired);
             failed.keySet().retainAll(steps);
             steps.forEach(step -> attempt(step, () -> run(step)));
         });
         return !desired.isEmpty() || !failed.isEmpty();
     }
 
-    /** Removes all addresses now, also those whose removal failed a moment ago. */
-    void removeAll() {
+    /** Removes all addresses without a lifetime now, also those whose removal failed a moment ago. */
+    void leave() {
         failed.clear();
-        update(Set.of(), false);
+        Set<String> kept = link.kept();
+        // Not renewed: a JVM that fails at every start must not prolong them.
+        kept.forEach(address -> renewed.put(address, nanoTime.getAsLong()));
+        update(kept, kept, false);
     }
 
-    private Set<Step> steps(Set<String> held, Set<String> desired, boolean announceAll) {
+    private Set<Step> steps(Set<String> held, Set<String> desired, Set<String> kept, boolean announceAll) {
         Set<Step> steps = new LinkedHashSet<>();
         for (String address : held) {
             if (!desired.contains(address)) {
@@ -70,10 +81,13 @@ final class AddressUpdater {
             }
         }
         for (String address : desired) {
-            Step add = new Step(Action.ADD, address);
+            boolean keeps = kept.contains(address);
+            Long last = renewed.get(address);
+            boolean wrongLifetime = last == null ? keeps : !keeps || nanoTime.getAsLong() - last > RENEWAL.toNanos();
+            Step add = new Step(keeps ? Action.KEEP : Action.ADD, address);
             Step announce = new Step(Action.ANNOUNCE, address);
             // An address may have been added, but not announced.
-            if (!held.contains(address) || failed.containsKey(add)) {
+            if (!held.contains(address) || failed.containsKey(add) || wrongLifetime) {
                 steps.add(add);
             } else if (announceAll || failed.containsKey(announce)) {
                 steps.add(announce);
@@ -84,7 +98,14 @@ final class AddressUpdater {
 
     private void run(Step step) {
         switch (step.action()) {
-            case ADD -> link.take(step.address());
+            case ADD -> {
+                link.take(step.address());
+                renewed.remove(step.address());
+            }
+            case KEEP -> {
+                link.keep(step.address());
+                renewed.put(step.address(), nanoTime.getAsLong());
+            }
             case ANNOUNCE -> link.announce(step.address());
             case REMOVE -> link.give(step.address());
             case LIST -> throw new IllegalArgumentException("not a step for one address");

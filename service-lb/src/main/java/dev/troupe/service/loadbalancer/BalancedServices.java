@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The addresses of Troupe's load balancers, how each is announced, and where its endpoints are. */
@@ -32,7 +33,7 @@ public final class BalancedServices {
 
     private record Balancer(List<IpAddress> addresses, boolean local) {}
 
-    private record Slice(String addressType, Set<String> readyNodes) {}
+    private record Slice(String addressType, Set<String> readyNodes, Set<String> proxies) {}
 
     /**
      * An address of one Service, or of several.
@@ -40,8 +41,9 @@ public final class BalancedServices {
      * @param routed whether BGP announces it, and not ARP or neighbour discovery
      * @param local whether all its Services have {@code externalTrafficPolicy: Local}
      * @param readyNodes the nodes with ready endpoints of the address's family; "" for an endpoint without a node
+     * @param proxies the nodes whose own proxy serves the address, Ready or not; empty if it leads to pods
      */
-    public record Address(IpAddress ip, boolean routed, boolean local, Set<String> readyNodes) {
+    public record Address(IpAddress ip, boolean routed, boolean local, Set<String> readyNodes, Set<String> proxies) {
         /** A local policy needs a node that has endpoints of all Services. One without any must not stop the others. */
         private static Address shared(List<Address> uses) {
             List<Address> local = uses.stream()
@@ -52,8 +54,10 @@ public final class BalancedServices {
             Set<String> all = new HashSet<>(any);
             local.forEach(use -> all.retainAll(use.readyNodes));
             Address first = uses.getFirst();
+            Set<String> proxies = new HashSet<>(first.proxies);
+            uses.forEach(use -> proxies.retainAll(use.proxies));
             return new Address(
-                    first.ip, first.routed, uses.stream().allMatch(Address::local), all.isEmpty() ? any : all);
+                    first.ip, first.routed, uses.stream().allMatch(Address::local), all.isEmpty() ? any : all, proxies);
         }
     }
 
@@ -92,7 +96,12 @@ public final class BalancedServices {
 
     private boolean sliceChanged(String name, JsonNode slice, boolean deleted) {
         Set<String> nodes = new HashSet<>();
+        Set<String> proxies = new HashSet<>();
+        boolean ofProxies = ServiceSpecs.leadsToProxies(slice);
         for (JsonNode endpoint : slice.path("endpoints")) {
+            if (ofProxies) {
+                proxies.add(Json.text(endpoint, "nodeName"));
+            }
             // With publishNotReadyAddresses a terminating endpoint is ready too.
             if (endpoint.at("/conditions/ready").asBoolean(true)
                     && !endpoint.at("/conditions/terminating").asBoolean(false)) {
@@ -101,10 +110,10 @@ public final class BalancedServices {
         }
         String owner = ServiceSpecs.owner(slice);
         Map<String, Slice> ofService = slices.computeIfAbsent(owner, _ -> new HashMap<>());
-        if (deleted || nodes.isEmpty()) {
+        if (deleted || (nodes.isEmpty() && proxies.isEmpty())) {
             ofService.remove(name);
         } else {
-            ofService.put(name, new Slice(Json.text(slice, "addressType"), nodes));
+            ofService.put(name, new Slice(Json.text(slice, "addressType"), nodes, proxies));
         }
         if (ofService.isEmpty()) {
             slices.remove(owner);
@@ -117,7 +126,12 @@ public final class BalancedServices {
         List<Address> all = new ArrayList<>();
         services.forEach((name, balancer) -> {
             for (IpAddress ip : balancer.addresses()) {
-                all.add(new Address(ip, isRouted(ip), balancer.local(), readyNodes(name, IpFamily.of(ip))));
+                all.add(new Address(
+                        ip,
+                        isRouted(ip),
+                        balancer.local(),
+                        nodes(name, ip, Slice::readyNodes),
+                        nodes(name, ip, Slice::proxies)));
             }
         });
         return all.stream().collect(Collectors.groupingBy(Address::ip)).values().stream()
@@ -133,11 +147,11 @@ public final class BalancedServices {
         return routedPools.values().stream().flatMap(List::stream).anyMatch(range -> range.contains(ip));
     }
 
-    private Set<String> readyNodes(String service, IpFamily family) {
+    private Set<String> nodes(String service, IpAddress ip, Function<Slice, Set<String>> which) {
         Set<String> nodes = new HashSet<>();
         for (Slice slice : slices.getOrDefault(service, Map.of()).values()) {
-            if (slice.addressType().equals(family.apiName())) {
-                nodes.addAll(slice.readyNodes());
+            if (slice.addressType().equals(IpFamily.of(ip).apiName())) {
+                nodes.addAll(which.apply(slice));
             }
         }
         return nodes;

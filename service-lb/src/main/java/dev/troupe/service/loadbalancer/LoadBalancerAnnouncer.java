@@ -8,19 +8,25 @@ import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.service.plan.AddressClaim;
 import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.port.BalancerLink;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * Adds the load balancers' addresses that are assigned to this node, and announces them on the link. Nodes send each
  * other heartbeats on the link itself; each address belongs to one of the nodes that are present. A silent node loses its
  * addresses to others within {@link #SILENCE}, long before the cluster considers it dead. That is harmless if it lives,
- * because every node forwards packets for every Service to its pods.
+ * because every node forwards packets for every Service to its pods. The addresses of Ingresses and Gateways move only
+ * if they must: see {@link ProxyAddresses}.
  */
 public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAnnouncer.Command> {
     private static final FailureLog FAILURES =
@@ -44,7 +51,13 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private static final Duration BEAT = Duration.ofMillis(300);
     private static final Duration SILENCE = Duration.ofMillis(1600);
 
+    /** A ping blocks in native code, where it would hold up other virtual threads. */
+    private static final Executor PINGS =
+            task -> Thread.ofPlatform().daemon().name("troupe-ping").start(task);
+
     private final Parts parts;
+    private final ProxyAddresses proxyAddresses;
+    private final Set<String> probing = new HashSet<>();
     private final AddressUpdater addresses;
     private final AnnouncerPeers neighbours = new AnnouncerPeers(SILENCE);
     private final BalancedServices services = new BalancedServices();
@@ -55,6 +68,10 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private Set<String> present = Set.of();
     private final long begun = System.nanoTime();
     private long lastBeat = begun;
+    private long lastLease = begun;
+    private boolean adopted;
+    private final Map<String, Set<String>> proxies = new HashMap<>();
+    private Set<String> older = Set.of();
     private boolean complete;
     private boolean busy;
     private CompletionStage<Boolean> underWay = CompletableFuture.completedFuture(true);
@@ -73,6 +90,14 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
 
     private record Heard(String address, boolean leaving) implements Command {}
 
+    private record Claimed(String address, AddressClaim claim) implements Command {}
+
+    private record Found(
+            @Nullable Set<String> kept, @Nullable Throwable failure) implements Command {}
+
+    private record Probed(
+            String address, boolean free, @Nullable Throwable failure) implements Command {}
+
     private record Changed(Change change) implements Command {}
 
     private record Complete() implements Command {}
@@ -90,6 +115,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
      * The dependencies of an announcer.
      *
      * @param node this node's name
+     * @param withdrawn whether the machine shuts down
      * @param blocking runs tasks that block briefly
      */
     public record Parts(
@@ -98,13 +124,18 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             HeartbeatChannel beats,
             MachineAddressReport report,
             ChangeFeed feed,
+            NodeLease lease,
+            BooleanSupplier withdrawn,
             Executor blocking) {}
 
     /** Creates an actor that restarts with a back-off after a failure. */
     public static Behavior<Command> create(Parts parts) {
         return Behaviors.setup(outer -> {
             ActorRef<Command> self = outer.getSelf();
-            parts.beats().listen((address, leaving) -> self.tell(new Heard(address, leaving)));
+            parts.beats()
+                    .listen(
+                            (address, leaving) -> self.tell(new Heard(address, leaving)),
+                            (address, claim) -> self.tell(new Claimed(address, claim)));
             Behavior<Command> speaker = Behaviors.setup(
                     context -> Behaviors.withTimers(timers -> new LoadBalancerAnnouncer(context, timers, parts)));
             return Behaviors.supervise(speaker).onFailure(BackOff.HOST.restart());
@@ -114,6 +145,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private LoadBalancerAnnouncer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
+        this.proxyAddresses = new ProxyAddresses(parts.node());
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
                 parts.feed(),
@@ -129,6 +161,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         switch (command) {
             case Beat beat -> beat();
             case Heard heard -> heard(heard.address(), heard.leaving());
+            case Claimed(String address, AddressClaim claim) -> claimed(address, claim);
+            case Probed probed -> probed(probed);
+            case Found found -> adopt(found);
             case Changed news -> changed(news.change());
             case Complete all -> {
                 complete = true;
@@ -150,7 +185,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
                 leaving = true;
                 parts.beats().send(true);
                 underWay.handle((held, failure) -> held)
-                        .thenRunAsync(addresses::removeAll, parts.blocking())
+                        .thenRunAsync(addresses::leave, parts.blocking())
                         .whenComplete((done, failure) -> {
                             if (failure != null) {
                                 FAILURES.warn("remove", "the load balancer addresses", failure);
@@ -167,14 +202,67 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             // This process was suspended: other nodes have taken its addresses and announced them.
             announceAll = true;
         }
+        if (now - lastBeat > BalancerLink.LIFETIME.toNanos()) {
+            proxyAddresses.releaseAll();
+        }
         lastBeat = now;
+        if (parts.lease().valid()) {
+            lastLease = now;
+        }
         if (!leaving) {
+            parts.beats().send(proxyAddresses.claim(priority()));
             parts.beats().send(false);
         }
         if (complete && ownNode != null) {
             parts.report().update(ownNode, services::isInPool);
         }
         look();
+    }
+
+    private int priority() {
+        if (!adopted || parts.withdrawn().getAsBoolean()) {
+            return AddressClaim.UNAVAILABLE;
+        }
+        return lastBeat - lastLease > BalancerLink.LIFETIME.toNanos() ? AddressClaim.STALE : AddressClaim.HEALTHY;
+    }
+
+    private void claimed(String address, AddressClaim claim) {
+        if (nodeNames.get(address) instanceof String node && !node.equals(parts.node())) {
+            neighbours.claimed(node);
+            proxyAddresses.heard(node, claim, System.nanoTime());
+        }
+    }
+
+    private void adopt(Found found) {
+        busy = false;
+        if (found.kept() instanceof Set<String> kept) {
+            adopted = true;
+            proxyAddresses.take(kept, System.nanoTime());
+        } else if (found.failure() instanceof Throwable failure) {
+            FAILURES.warn("list", "the load balancer addresses", failure);
+        }
+    }
+
+    private void probe(String address) {
+        List<String> former = proxyAddresses
+                .lastHolder(address)
+                .flatMap(node -> parts.feed().find(ResourceKey.clusterScoped(Resources.NODES, node)))
+                .map(node -> node.asNode().status().internalIPs())
+                .orElse(List.of());
+        getContext()
+                .pipeToSelf(
+                        CompletableFuture.supplyAsync(() -> Handover.prepare(parts.link(), address, former), PINGS),
+                        (free, failure) -> new Probed(address, Boolean.TRUE.equals(free), failure));
+    }
+
+    private void probed(Probed probed) {
+        probing.remove(probed.address());
+        if (probed.failure() instanceof Throwable failure) {
+            FAILURES.warn("probe", probed.address(), failure);
+        } else if (probed.free()) {
+            proxyAddresses.take(Set.of(probed.address()), System.nanoTime());
+            look();
+        }
     }
 
     /** The sender may be any machine on the link: it counts if its address is a node's. */
@@ -225,6 +313,11 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         if (!complete || busy || leaving || now - begun < SILENCE.toNanos()) {
             return;
         }
+        if (!adopted) {
+            busy = true;
+            getContext().pipeToSelf(CompletableFuture.supplyAsync(parts.link()::kept, parts.blocking()), Found::new);
+            return;
+        }
         Set<String> before = present;
         present = neighbours.present(now);
         present.add(parts.node());
@@ -233,26 +326,43 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             announceAll = true;
             changed = true;
         }
-        if (changed) {
+        Set<String> olderNow =
+                present.stream().filter(neighbours::ignoresClaims).collect(Collectors.toSet());
+        if (changed || !olderNow.equals(older)) {
             changed = false;
-            mine = mine();
+            older = olderNow;
+            assign(now);
         }
-        if (mine.isEmpty() && !holds) {
+        ProxyAddresses.Decision decision = proxyAddresses.decide(proxies, priority(), now);
+        decision.vacant().stream().filter(probing::add).forEach(this::probe);
+        Set<String> desired = new TreeSet<>(mine);
+        desired.addAll(decision.held());
+        if (desired.isEmpty() && !holds) {
             return;
         }
-        Set<String> desired = mine;
-        boolean anew = announceAll;
+        boolean anew = announceAll || decision.contested();
         announceAll = false;
         busy = true;
-        underWay = CompletableFuture.supplyAsync(() -> addresses.update(desired, anew), parts.blocking());
+        underWay =
+                CompletableFuture.supplyAsync(() -> addresses.update(desired, decision.held(), anew), parts.blocking());
         getContext().pipeToSelf(underWay, Looked::new);
     }
 
-    private Set<String> mine() {
-        Set<String> mine = new TreeSet<>();
+    /** Finds this node's ordinary addresses, and the nodes that can serve each address of proxies. */
+    private void assign(long now) {
+        // An address that becomes one of proxies stays here.
+        proxyAddresses.take(mine, now);
+        mine = new TreeSet<>();
+        proxies.clear();
         for (BalancedServices.Address address : services.addresses()) {
             String text = address.ip().toString();
-            if (AddressAssignment.owner(text, candidates(address))
+            Set<String> candidates = candidates(address);
+            // An older version takes an address whoever claims it, so all nodes must follow its rule.
+            if (!address.routed() && !address.proxies().isEmpty() && Collections.disjoint(candidates, older)) {
+                Set<String> nodes = new HashSet<>(address.proxies());
+                nodes.removeAll(excluded);
+                proxies.put(text, nodes);
+            } else if (AddressAssignment.owner(text, candidates)
                     .filter(parts.node()::equals)
                     .isPresent()) {
                 mine.add(text);
@@ -260,7 +370,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         // A machine answers for its own addresses itself.
         machineAddresses.values().forEach(mine::removeAll);
-        return mine;
+        machineAddresses.values().forEach(proxies.keySet()::removeAll);
     }
 
     private Set<String> candidates(BalancedServices.Address address) {

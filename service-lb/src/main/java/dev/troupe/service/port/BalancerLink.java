@@ -1,9 +1,13 @@
 package dev.troupe.service.port;
 
+import dev.troupe.api.IpAddress;
+import java.time.Duration;
 import java.util.Set;
 
 /** The node's network for the addresses of load balancers. All methods block briefly. */
 public interface BalancerLink {
+    /** How long the machine has an address after {@link #keep}. */
+    Duration LIFETIME = Duration.ofMinutes(3);
 
     /**
      * Adds the address to this machine, and announces it to everybody on the link. An address that others have added stays
@@ -13,6 +17,9 @@ public interface BalancerLink {
      */
     void take(String address);
 
+    /** As {@link #take}, but the address outlives the JVM and the node's lease, until the end of its {@link #LIFETIME}. */
+    void keep(String address);
+
     /** Announces the address once more, since neighbours may have an old entry. */
     void announce(String address);
 
@@ -21,4 +28,13 @@ public interface BalancerLink {
 
     /** The load balancers' addresses that this machine has. */
     Set<String> held();
+
+    /** Those of them that have a lifetime. */
+    Set<String> kept();
+
+    /** Whether a machine answers one ping at this address. */
+    boolean answers(String address);
+
+    /** Lets another machine finish its connections to an address that this one is about to take. Failures are logged. */
+    void passOn(String address, IpAddress former);
 }

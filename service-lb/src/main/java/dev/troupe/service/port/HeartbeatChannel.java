@@ -1,5 +1,6 @@
 package dev.troupe.service.port;
 
+import dev.troupe.service.plan.AddressClaim;
 import java.util.function.BiConsumer;
 
 /** Heartbeats between the nodes of one link, several times a second. */
@@ -8,8 +9,14 @@ public interface HeartbeatChannel extends AutoCloseable {
     /** Sends a heartbeat to all others on the link; it may be lost. */
     void send(boolean leaving);
 
-    /** @param listener receives the source address of a heartbeat, and whether its node is about to leave */
-    void listen(BiConsumer<String, Boolean> listener);
+    /** Sends a claim in the same way. Older versions ignore it. */
+    void send(AddressClaim claim);
+
+    /**
+     * @param listener receives the source address of a heartbeat, and whether its node is about to leave
+     * @param claims receives the source address of a claim, and the claim
+     */
+    void listen(BiConsumer<String, Boolean> listener, BiConsumer<String, AddressClaim> claims);
 
     @Override
     void close();

@@ -32,7 +32,7 @@ class ITIpv6Announcements {
             LabelledAddresses addresses = new LabelledAddresses(own);
             Set<String> heard = ConcurrentHashMap.newKeySet();
             try (MulticastHeartbeats beats = MulticastHeartbeats.open(own, 7117)) {
-                beats.listen((address, _) -> heard.add(address));
+                beats.listen((address, _) -> heard.add(address), (_, _) -> {});
                 for (String command = IO.readln(); command != null; command = IO.readln()) {
                     switch (command) {
                         case "take" -> addresses.take(ADDRESS);

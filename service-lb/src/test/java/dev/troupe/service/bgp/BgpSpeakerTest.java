@@ -21,6 +21,7 @@ import dev.troupe.service.bgp.plan.SessionState;
 import dev.troupe.service.bgp.plan.SessionState.Reason;
 import dev.troupe.service.bgp.plan.SpeakerPlan;
 import dev.troupe.service.loadbalancer.BalancedServices;
+import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.Metrics;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BgpSpeakerTest {
     private final BgpCluster cluster = new BgpCluster();
+    private final AtomicBoolean withdrawn = new AtomicBoolean();
 
     private SpeakerPlan plan() {
         BalancedServices services = new BalancedServices();
@@ -81,6 +84,15 @@ class BgpSpeakerTest {
                         ResourceKey.clusterScoped(Resources.IP_ADDRESS_POOLS, "routed"),
                         pool -> pool.withObject("/spec").remove("announce")))
                 .isEmpty();
+    }
+
+    @Test
+    void announcesItsProxyWhileTheNodeIsNotReady() {
+        assertThat(routesAfter(BgpCluster.slice(4), slice -> {
+                    slice.withObject("/metadata/labels").put(ServiceSpecs.MANAGED_BY, ServiceSpecs.GATEWAYS);
+                    slice.withObject("/endpoints/0/conditions").put("ready", false);
+                }))
+                .containsExactly(V4, V6);
     }
 
     @Test
@@ -155,6 +167,7 @@ class BgpSpeakerTest {
                     cluster.objects,
                     cluster.objects,
                     NodeLease.FOREVER,
+                    withdrawn::get,
                     clock,
                     Duration.ofMillis(10),
                     Runnable::run)));
@@ -170,6 +183,11 @@ class BgpSpeakerTest {
             long head = cluster.objects.head();
             clock.pass(Duration.ofMinutes(1));
             assertThat(cluster.objects.head()).isEqualTo(head);
+
+            withdrawn.set(true);
+            clock.pass(Duration.ofSeconds(1));
+            assertThat(Metrics.value("troupe_bgp_announced_addresses", "family", "IPv6"))
+                    .isZero();
 
             cluster.objects.edit(
                     peer,

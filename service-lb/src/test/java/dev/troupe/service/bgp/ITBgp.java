@@ -81,6 +81,7 @@ class ITBgp {
                 cluster.objects,
                 cluster.objects,
                 () -> !cutOff,
+                () -> false,
                 InstantSource.system(),
                 Duration.ofMillis(100),
                 blocking)));

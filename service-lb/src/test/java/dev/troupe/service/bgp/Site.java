@@ -38,8 +38,13 @@ public final class Site implements AutoCloseable {
     }
 
     /** No packet passes any more, and no machine sees its link go down. */
-    void silence(int machine) {
+    public void silence(int machine) {
         run(SWITCH, "ip link set port" + machine + " nomaster");
+    }
+
+    /** Ends the {@link #silence}. */
+    public void reconnect(int machine) {
+        run(SWITCH, "ip link set port" + machine + " master br0");
     }
 
     @Override

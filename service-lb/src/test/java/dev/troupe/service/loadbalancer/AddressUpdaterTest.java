@@ -2,6 +2,7 @@ package dev.troupe.service.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.service.port.BalancerLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +24,7 @@ class AddressUpdaterTest {
     private static final class Host implements BalancerLink {
         final Set<String> refused = new TreeSet<>();
         final Set<String> held = new TreeSet<>();
+        final Set<String> kept = new TreeSet<>();
         final List<String> steps = new ArrayList<>();
 
         private void step(String step) {
@@ -37,6 +39,26 @@ class AddressUpdaterTest {
             step("take " + address);
             held.add(address);
         }
+
+        @Override
+        public void keep(String address) {
+            step("keep " + address);
+            held.add(address);
+            kept.add(address);
+        }
+
+        @Override
+        public Set<String> kept() {
+            return kept;
+        }
+
+        @Override
+        public boolean answers(String address) {
+            return false;
+        }
+
+        @Override
+        public void passOn(String address, IpAddress former) {}
 
         @Override
         public void announce(String address) {
@@ -57,7 +79,7 @@ class AddressUpdaterTest {
 
     private void beats(int times, Set<String> desired) {
         for (int i = 0; i < times; i++) {
-            addresses.update(desired, false);
+            addresses.update(desired, Set.of(), false);
             now += BEAT.toNanos();
         }
     }
@@ -76,8 +98,8 @@ class AddressUpdaterTest {
     void anAddressThatMovesIsRemovedAtOnce() {
         host.held.add("192.0.2.1");
         host.refused.add("announce 192.0.2.1");
-        assertThat(addresses.update(Set.of("192.0.2.1"), true)).isTrue();
-        assertThat(addresses.update(Set.of(), false)).isFalse();
+        assertThat(addresses.update(Set.of("192.0.2.1"), Set.of(), true)).isTrue();
+        assertThat(addresses.update(Set.of(), Set.of(), false)).isFalse();
         assertThat(host.steps).containsExactly("announce 192.0.2.1", "give 192.0.2.1");
     }
 
@@ -85,7 +107,7 @@ class AddressUpdaterTest {
     void aRefusedAnnouncementIsRepeated() {
         host.held.add("192.0.2.1");
         host.refused.add("announce 192.0.2.1");
-        addresses.update(Set.of("192.0.2.1"), true);
+        addresses.update(Set.of("192.0.2.1"), Set.of(), true);
         host.refused.clear();
         beats(10, Set.of("192.0.2.1"));
         assertThat(host.steps).containsExactly("announce 192.0.2.1", "announce 192.0.2.1");
@@ -95,9 +117,20 @@ class AddressUpdaterTest {
     void aNodeThatLeavesTriesAgainWithoutDelay() {
         host.held.add("192.0.2.1");
         host.refused.add("give 192.0.2.1");
-        assertThat(addresses.update(Set.of(), false)).isTrue();
+        assertThat(addresses.update(Set.of(), Set.of(), false)).isTrue();
         host.refused.clear();
-        addresses.removeAll();
+        addresses.leave();
         assertThat(host.held).isEmpty();
+    }
+
+    @Test
+    void renewsALifetimeUntilTheNodeLeaves() {
+        Set<String> one = Set.of("192.0.2.1");
+        for (int seconds : new int[] {5, 6, 20}) {
+            addresses.update(one, one, false);
+            now += Duration.ofSeconds(seconds).toNanos();
+        }
+        addresses.leave();
+        assertThat(host.steps).containsExactly("keep 192.0.2.1", "keep 192.0.2.1");
     }
 }

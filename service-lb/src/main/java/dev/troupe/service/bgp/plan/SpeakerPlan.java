@@ -123,6 +123,7 @@ public record SpeakerPlan(
         return addresses.stream()
                 .filter(BalancedServices.Address::routed)
                 .filter(address -> address.readyNodes().contains(name)
+                        || address.proxies().contains(name)
                         || (!address.local() && address.readyNodes().contains("")))
                 .map(BalancedServices.Address::ip)
                 .distinct()
