@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -191,7 +192,12 @@ public final class InitCommand implements Callable<Integer> {
         }
         refuse(List.of("--at", "--backup-key", "--s3-credentials"), "needs --from-backup");
         Initialization.Options options = options(newNetwork());
-        return checked(options, () -> say(options.machine(), new Initialization(options).run(Instant.now())));
+        return checked(options, () -> {
+            say(options.machine(), new Initialization(options).run(Instant.now()));
+            if (Collections.disjoint(parts.disabled(encrypt), List.of("ingress", "load-balancer"))) {
+                adviseOnIngresses();
+            }
+        });
     }
 
     private void refuse(List<String> options, String why) {
@@ -311,5 +317,18 @@ public final class InitCommand implements Callable<Integer> {
                         () -> System.out.printf(
                                 "With three control nodes the cluster survives the loss of any one. This prints the command for them:%n"
                                         + "  troupe token create --control-plane --print-join-command%n"));
+    }
+
+    private static void adviseOnIngresses() {
+        System.out.print("""
+
+            Give your Ingresses one address that survives any node. Replace ADDRESS with an unused one of the nodes' subnet:
+
+              echo '{"apiVersion": "troupe.dev/v1", "kind": "IPAddressPool", "metadata": {"name": "ingress"},
+                "spec": {"addresses": ["ADDRESS"]}}' | kubectl create -f -
+              kubectl -n kube-system patch service troupe-ingress -p '{"spec":{"type":"LoadBalancer"}}'
+
+            In a cloud, point the provider's load balancer at the nodes' ports 80 and 443 instead.
+            """);
     }
 }
