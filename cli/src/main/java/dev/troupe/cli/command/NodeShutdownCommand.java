@@ -14,8 +14,10 @@ import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.settings.NodeConfig;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
+import dev.troupe.service.loadbalancer.Handover;
 import dev.troupe.service.proxy.ProxyProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,6 +69,8 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         extendTimeout(limit.plus(AFTER_PODS));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         if (pods) {
+            Handover.withdraw(
+                    run, new LabelledAddresses(NodeConfig.from(config).address()), new BirdProcess(run).wasStarted());
             endProxy(run);
             Future<?> stopped = threads.submit(() -> {
                 ShutdownSocket.request(run);

@@ -1,5 +1,6 @@
 package dev.troupe.service.plan;
 
+import dev.troupe.proxy.gateway.plan.GatewayService;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
@@ -22,6 +23,9 @@ public final class ServiceSpecs {
     private static final String HEADLESS_LABEL = "service.kubernetes.io/headless";
     /** Labels of Services for another proxy, or for none: as in Kubernetes' own proxy, any value counts. */
     private static final List<String> NOT_OURS = List.of("service.kubernetes.io/service-proxy-name", HEADLESS_LABEL);
+
+    /** The manager of the EndpointSlices that lead to the ports of Ingresses. */
+    public static final String INGRESSES = "ingress.troupe.dev";
 
     private ServiceSpecs() {}
 
@@ -121,5 +125,11 @@ public final class ServiceSpecs {
             IpAddress.read(address).ifPresent(addresses::add);
         }
         return addresses;
+    }
+
+    /** Whether the endpoints of a slice are the nodes' proxies, and not pods. */
+    public static boolean leadsToProxies(JsonNode slice) {
+        String manager = ObjectMetaView.of(slice).labels().get(GatewayService.MANAGER_LABEL);
+        return GatewayService.MANAGER.equals(manager) || INGRESSES.equals(manager);
     }
 }
