@@ -112,10 +112,15 @@ record ManifestRoutes(BlobStore store, BlobCopies replicas, Images images, Image
     private void requireParts(Repository repository, OciManifest manifest) throws IOException {
         for (Map.Entry<String, Long> part : manifest.parts().entrySet()) {
             Blob blob = repository.blob(part.getKey());
-            if ((manifest.isIndex() && images.find(repository, part.getKey()).isEmpty())
-                    || !replicas.obtain(blob)
-                    || !store.hold(blob)) {
+            if (!replicas.obtain(blob) || !store.hold(blob)) {
                 throw new Refusal(400, "MANIFEST_BLOB_UNKNOWN", part.getKey() + " was not pushed to " + repository);
+            }
+            if (manifest.isIndex() && images.find(repository, part.getKey()).isEmpty()) {
+                throw new Refusal(
+                        400,
+                        "MANIFEST_BLOB_UNKNOWN",
+                        "an index can list only manifests of " + repository + ", and " + part.getKey()
+                                + " is none; for BuildKit's cache, add image-manifest=true,oci-mediatypes=true to --cache-to");
             }
             if (Files.size(store.file(blob)) != part.getValue()) {
                 throw OciManifest.invalid(part.getKey() + " does not have " + part.getValue() + " bytes");

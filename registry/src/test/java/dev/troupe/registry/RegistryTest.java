@@ -122,6 +122,22 @@ class RegistryTest {
     }
 
     @Test
+    void tellsBuildKitHowToPushItsCache() throws Exception {
+        String app = repository("cache");
+        node.push(app, "1", "layer");
+        String index = manifest("layer").replace("layers", "manifests");
+        assertThat(node.send(
+                                "PUT",
+                                app + "/manifests/cache",
+                                index,
+                                "Content-Type",
+                                "application/vnd.oci.image.index.v1+json")
+                        .body())
+                .contains("image-manifest=true")
+                .doesNotContain("not pushed");
+    }
+
+    @Test
     void refusesBadInputWithTheCodesOfTheSpecification() throws Exception {
         String app = repository("bad");
         node.push(app, "1", "layer");
