@@ -30,6 +30,7 @@ public final class ClusterDns {
     private final CompletableFuture<Void> allRules = new CompletableFuture<>();
     private final AtomicLong ruleChanges = new AtomicLong();
     private volatile ServerBlocks rules;
+    private volatile NodeNames nodes = NodeNames.parse("");
     private volatile @Nullable DnsServer server;
 
     /**
@@ -59,6 +60,11 @@ public final class ClusterDns {
             rules = ServerBlocks.parse(corefile, site);
             ruleChanges.incrementAndGet();
         }
+    }
+
+    void setNodes(NodeNames all) {
+        nodes = all;
+        ruleChanges.incrementAndGet();
     }
 
     /** The cluster's present rules have been set. */
@@ -96,6 +102,7 @@ public final class ClusterDns {
     /** Writes all records to a file, and the rules beside it, for {@link #load}. */
     public void save(Path file) throws IOException {
         DurableFiles.write(file.resolveSibling(ServerBlocks.KEY), DurableFiles.Access.PRIVATE, rules.text());
+        DurableFiles.write(file.resolveSibling(NodeNames.FILE), DurableFiles.Access.PRIVATE, nodes.text());
         ZoneFile.write(file, names);
     }
 
@@ -110,8 +117,10 @@ public final class ClusterDns {
     /** Takes the rules beside a file of records. Older versions have saved none. */
     void loadRules(Path file) {
         Path corefile = file.resolveSibling(ServerBlocks.KEY);
+        Path ofNodes = file.resolveSibling(NodeNames.FILE);
         try {
             configure(Files.exists(corefile) ? Files.readString(corefile) : "");
+            setNodes(NodeNames.parse(Files.exists(ofNodes) ? Files.readString(ofNodes) : ""));
         } catch (IOException | CorefileException e) {
             LOG.warn("cannot use the stub domains, hosts and rewrites in {}: {}", corefile, Failures.text(e));
         }
@@ -146,7 +155,7 @@ public final class ClusterDns {
 
         Current(OtherServers others) {
             this.others = others;
-            this.last = new Resolution(names, rules, others);
+            this.last = new Resolution(names, () -> nodes, rules, others);
         }
 
         @Override
@@ -157,7 +166,7 @@ public final class ClusterDns {
 
         private synchronized Resolution renewed() {
             if (!last.follows(rules)) {
-                last = new Resolution(names, rules, others);
+                last = new Resolution(names, () -> nodes, rules, others);
             }
             return last;
         }

@@ -3,6 +3,7 @@ package dev.troupe.service.dns;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -12,6 +13,8 @@ import dev.troupe.service.dns.plan.CorefileException;
 import dev.troupe.service.dns.plan.DnsConfiguration;
 import dev.troupe.service.dns.plan.Remark;
 import dev.troupe.service.dns.plan.ServerBlocks;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +88,21 @@ public final class DnsConfigMaps {
                 SortedMap<String, String> data = new TreeMap<>();
                 map.path("data")
                         .properties()
-                        .forEach(entry ->
-                                data.put(entry.getKey(), entry.getValue().asText()));
+                        .forEach(entry -> data.put(
+                                entry.getKey(), text(entry.getValue().asText().getBytes(StandardCharsets.UTF_8))));
+                // kubectl puts a file there if it is not UTF-8.
+                map.path("binaryData")
+                        .forEachEntry((key, value) ->
+                                data.put(key, text(Base64.getMimeDecoder().decode(value.asText()))));
                 ours.put(name, data);
             }
         });
         return DnsConfiguration.of(ours, site.get().orElseThrow());
+    }
+
+    /** Without byte order marks. Bytes that are no characters are harmless in a comment, and are reported in a name. */
+    private static String text(byte[] file) {
+        return new String(file, TextFile.charset(file)).replace("\ufeff", "");
     }
 
     /** What the writer of any ConfigMap must know. */

@@ -3,11 +3,13 @@ package dev.troupe.service.dns;
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -25,34 +27,34 @@ final class DnsForwarder {
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(DnsForwarder.class), "dns");
     private static final long NANOS = 1_000_000_000L;
 
+    /** An allowance for the objects around a cached response and its key. */
+    private static final int ENTRY_BYTES = 256;
+
     private final Supplier<List<Resolver>> servers;
     private final LongSupplier nanoClock;
     private final long longestSeconds;
-    private final int capacity;
+    private final int capacityBytes;
     private final SilentServers silent;
 
     /** Equal questions wait for one answer. So a query that another server sends back here does not go round for ever. */
     private final Map<String, CompletableFuture<Optional<Message>>> underWay = new ConcurrentHashMap<>();
 
-    private final Map<String, Remembered> cache = new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
+    private final SequencedMap<String, Remembered> cache = new LinkedHashMap<>(64, 0.75f, true);
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Remembered> eldest) {
-            return size() > capacity;
-        }
-    };
+    /** Guarded by the cache. */
+    private long cachedBytes;
 
-    private record Remembered(Message answer, long sinceNanos, long untilNanos) {}
+    /** @param wire the response, which would take many times as much memory if it were parsed */
+    private record Remembered(ByteBuffer wire, int bytes, long sinceNanos, long untilNanos) {}
 
     /**
      * @param servers in the order in which they are asked; read again for each query
      * @param longestSeconds for which a response is cached
-     * @param capacity of the cache, in responses
+     * @param capacityBytes of the cache
      */
-    DnsForwarder(Supplier<List<Resolver>> servers, LongSupplier nanoClock, long longestSeconds, int capacity) {
+    DnsForwarder(Supplier<List<Resolver>> servers, LongSupplier nanoClock, long longestSeconds, int capacityBytes) {
         this.longestSeconds = longestSeconds;
-        this.capacity = capacity;
+        this.capacityBytes = capacityBytes;
         this.servers = servers;
         this.nanoClock = nanoClock;
         this.silent = new SilentServers(nanoClock);
@@ -74,7 +76,11 @@ final class DnsForwarder {
         Optional<Remembered> known = remembered(key);
         if (known.isPresent()) {
             long age = (nanoClock.getAsLong() - known.get().sinceNanos()) / NANOS;
-            return answer(query, known.get().answer(), age);
+            try {
+                return answer(query, new Message(known.get().wire().duplicate()), age);
+            } catch (IOException e) {
+                FAILURES.warn("read", "a cached response", e);
+            }
         }
         CompletableFuture<Optional<Message>> own = new CompletableFuture<>();
         CompletableFuture<Optional<Message>> first = underWay.putIfAbsent(key, own);
@@ -121,7 +127,7 @@ final class DnsForwarder {
             if (known != null && known.untilNanos() - nanoClock.getAsLong() > 0) {
                 return Optional.of(known);
             }
-            cache.remove(key);
+            forget(key);
             return Optional.empty();
         }
     }
@@ -145,10 +151,26 @@ final class DnsForwarder {
                     record instanceof SOARecord soa ? Math.min(soa.getMinimum(), soa.getTTL()) : record.getTTL());
         }
         if (seconds > 0) {
-            synchronized (cache) {
-                long now = nanoClock.getAsLong();
-                cache.put(key, new Remembered(said, now, now + seconds * NANOS));
+            store(key, said.toWire(), seconds);
+        }
+    }
+
+    private void store(String key, byte[] wire, long seconds) {
+        int bytes = ENTRY_BYTES + key.length() + wire.length;
+        long now = nanoClock.getAsLong();
+        synchronized (cache) {
+            forget(key);
+            cache.put(key, new Remembered(ByteBuffer.wrap(wire), bytes, now, now + seconds * NANOS));
+            cachedBytes += bytes;
+            while (cachedBytes > capacityBytes) {
+                forget(cache.sequencedKeySet().getFirst());
             }
+        }
+    }
+
+    private void forget(String key) {
+        if (cache.remove(key) instanceof Remembered known) {
+            cachedBytes -= known.bytes();
         }
     }
 

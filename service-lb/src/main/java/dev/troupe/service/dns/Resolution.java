@@ -1,10 +1,12 @@
 package dev.troupe.service.dns;
 
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.service.dns.plan.AnswerTemplate;
 import dev.troupe.service.dns.plan.Forward;
 import dev.troupe.service.dns.plan.Rewritten;
 import dev.troupe.service.dns.plan.ServerBlock;
 import dev.troupe.service.dns.plan.ServerBlocks;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Resolver;
 import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /** Answers queries by one version of the rules. The caches are its own, so the next version has none of its answers. */
 final class Resolution {
@@ -35,16 +38,18 @@ final class Resolution {
     /** How often one query may begin anew, for an alias or a rewritten name. It ends loops. */
     private static final int MAX_ROUNDS = 8;
 
-    private static final int REMEMBERED = 10_000;
-    private static final int MIN_REMEMBERED = 100;
+    /** Of all caches together. */
+    private static final int CACHE_BYTES = 8 << 20;
 
     private final ClusterNames names;
+    private final Supplier<NodeNames> nodes;
     private final ServerBlocks rules;
     private final Map<Forward, DnsForwarder> forwarders = new HashMap<>();
 
     /** @param ofMachine the servers of the node's resolv.conf */
-    Resolution(ClusterNames names, ServerBlocks rules, Supplier<List<Resolver>> ofMachine) {
+    Resolution(ClusterNames names, Supplier<NodeNames> nodes, ServerBlocks rules, Supplier<List<Resolver>> ofMachine) {
         this.names = names;
+        this.nodes = nodes;
         this.rules = rules;
         List<Forward> forwards = rules.forwards();
         for (Forward forward : forwards) {
@@ -53,8 +58,8 @@ final class Resolution {
                     .toList();
             Supplier<List<Resolver>> all =
                     () -> servers.stream().flatMap(some -> some.get().stream()).toList();
-            int remembered = Math.max(MIN_REMEMBERED, REMEMBERED / forwards.size());
-            forwarders.put(forward, new DnsForwarder(all, System::nanoTime, forward.cacheSeconds(), remembered));
+            int bytes = CACHE_BYTES / forwards.size();
+            forwarders.put(forward, new DnsForwarder(all, System::nanoTime, forward.cacheSeconds(), bytes));
         }
     }
 
@@ -120,18 +125,41 @@ final class Resolution {
 
     private Message resolve(Message query, ServerBlock block, List<Name> asked) {
         Record question = query.getQuestion();
+        Optional<AnswerTemplate> template = block.template(question.getName(), question.getType());
+        if (template.isPresent() && question.getDClass() == DClass.IN) {
+            return ofTemplate(query, template.get(), asked);
+        }
         Optional<List<Record>> fixed = block.fixed(question.getName(), question.getType());
         if (fixed.isPresent() && question.getDClass() == DClass.IN) {
-            Message answer = DnsAnswers.plain(query, Rcode.NOERROR);
-            answer.getHeader().setFlag(Flags.AA);
-            fixed.get().forEach(record -> answer.addRecord(record, Section.ANSWER));
-            return answer;
+            return authoritative(query, fixed.get());
         }
         Optional<Forward> forward = block.forward(question.getName(), question.getType());
         Optional<Message> ours =
                 block.isInsideCluster() && forward.isPresent() ? Optional.empty() : ofCluster(query, asked);
-        return ours.or(() -> forward.map(rule -> forward(query, rule, asked)))
+        return ours.or(() -> nodes.get().find(question).map(records -> authoritative(query, records)))
+                .or(() -> forward.map(rule -> forward(query, rule, asked)))
+                // Resolvers ask for both families, and some give up if one fails.
+                .or(() -> block.template(question.getName(), Type.A).map(_ -> authoritative(query, List.of())))
                 .orElseGet(() -> DnsAnswers.plain(query, Rcode.SERVFAIL));
+    }
+
+    private static Message authoritative(Message query, List<Record> records) {
+        Message answer = DnsAnswers.plain(query, Rcode.NOERROR);
+        answer.getHeader().setFlag(Flags.AA);
+        records.forEach(record -> answer.addRecord(record, Section.ANSWER));
+        return answer;
+    }
+
+    private Message ofTemplate(Message query, AnswerTemplate template, List<Name> asked) {
+        Message answer = authoritative(query, List.of());
+        try {
+            template.fill(answer);
+        } catch (IOException e) {
+            FAILURES.warn("fill in", "a template", e);
+            return DnsAnswers.plain(query, Rcode.SERVFAIL);
+        }
+        followAlias(answer, asked);
+        return answer;
     }
 
     /** The cluster's own server is never asked over the network. */
@@ -151,10 +179,14 @@ final class Resolution {
                     ? ofCluster(query, asked)
                     : Optional.of(DnsAnswers.plain(query, Rcode.SERVFAIL));
         }
-        ours.ifPresent(answer -> DnsAnswers.open(answer)
+        ours.ifPresent(answer -> followAlias(answer, asked));
+        return ours;
+    }
+
+    private void followAlias(Message answer, List<Name> asked) {
+        DnsAnswers.open(answer)
                 .ifPresent(outside -> answer(Message.newQuery(outside), asked)
                         .getSection(Section.ANSWER)
-                        .forEach(record -> answer.addRecord(record, Section.ANSWER))));
-        return ours;
+                        .forEach(record -> answer.addRecord(record, Section.ANSWER)));
     }
 }

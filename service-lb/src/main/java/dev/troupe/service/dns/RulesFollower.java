@@ -1,25 +1,31 @@
 package dev.troupe.service.dns;
 
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.PublishedDnsRules;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Omissions;
 import dev.troupe.service.dns.plan.CorefileException;
 import dev.troupe.service.dns.plan.ServerBlocks;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Gives this node's DNS server the {@link PublishedDnsRules}. */
+/** Gives this node's DNS server the {@link PublishedDnsRules} and the names of the nodes. */
 public final class RulesFollower extends InformerBehavior<RulesFollower.Command> {
     private static final String OBJECT = "The DNS configuration";
 
     private final ClusterDns dns;
     private final Omissions omissions;
+    private final Map<String, List<String>> nodes = new HashMap<>();
     private String text = "";
     private boolean complete;
 
@@ -40,12 +46,22 @@ public final class RulesFollower extends InformerBehavior<RulesFollower.Command>
         super(context, Command.class);
         this.dns = dns;
         this.omissions = omissions;
-        followWith(feed, List.of(PublishedDnsRules.filter()), Changed::new, new Complete());
+        followWith(
+                feed,
+                List.of(PublishedDnsRules.filter(), FeedFilter.of(Resources.NODES)),
+                Changed::new,
+                new Complete());
     }
 
     @Override
     protected void on(Command command) {
         switch (command) {
+            case Changed(Change change)
+            when change.object().key().resource().equals(Resources.NODES) -> {
+                if (!updateNode(change)) {
+                    return;
+                }
+            }
             case Changed(Change change) ->
                 text = change.type() == Change.Type.DELETED
                         ? ""
@@ -55,6 +71,7 @@ public final class RulesFollower extends InformerBehavior<RulesFollower.Command>
         if (!complete) {
             return;
         }
+        dns.setNodes(new NodeNames(Map.copyOf(nodes)));
         try {
             dns.configure(text);
             omissions.settled(OBJECT);
@@ -63,5 +80,16 @@ public final class RulesFollower extends InformerBehavior<RulesFollower.Command>
         } finally {
             dns.completeRules();
         }
+    }
+
+    /** Returns whether its addresses have changed. */
+    private boolean updateNode(Change change) {
+        String name = change.object().key().name();
+        List<String> addresses = change.object().asNode().status().internalIPs().stream()
+                .filter(address -> IpAddress.read(address).isPresent())
+                .toList();
+        return change.type() == Change.Type.DELETED || addresses.isEmpty()
+                ? nodes.remove(name) != null
+                : !addresses.equals(nodes.put(name, addresses));
     }
 }

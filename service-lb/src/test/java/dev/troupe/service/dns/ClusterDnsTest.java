@@ -242,7 +242,7 @@ class ClusterDnsTest {
                 InetAddress.ofLiteral("127.0.0.1"), 0, directory.resolve("none"), true, new TakenPorts());
         AtomicLong nanos = new AtomicLong();
         List<Resolver> others = List.of(to(other));
-        DnsForwarder forwarder = new DnsForwarder(() -> others, nanos::get, 3600, 100);
+        DnsForwarder forwarder = new DnsForwarder(() -> others, nanos::get, 3600, 100_000);
         Message query = query("www.default.svc.example.com.", Type.A);
         assertThat(forwarder.ask(query).getSection(Section.ANSWER).toString()).contains("192.0.2.7");
         other.close();
@@ -298,7 +298,7 @@ class ClusterDnsTest {
 
     private static Supplier<Resolution> asking(ClusterNames names, Resolver other) {
         ServerBlocks none = ServerBlocks.parse("", new ServerBlocks.Site("cluster.local", "10.96.0.10"));
-        return () -> new Resolution(names, none, () -> List.of(other));
+        return () -> new Resolution(names, () -> NodeNames.parse(""), none, () -> List.of(other));
     }
 
     @Test

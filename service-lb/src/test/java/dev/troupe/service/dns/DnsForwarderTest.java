@@ -66,7 +66,7 @@ class DnsForwarderTest {
     }
 
     private DnsForwarder asking(Resolver... servers) {
-        return new DnsForwarder(() -> List.of(servers), nanos::get, 3600, 100);
+        return new DnsForwarder(() -> List.of(servers), nanos::get, 3600, 100_000);
     }
 
     private static Message query(String name, int type) {
@@ -195,5 +195,22 @@ class DnsForwarderTest {
             assertThat(Rcode.string(answer.join().getRcode())).isEqualTo(code);
             assertThat(answer.join().getSection(Section.ANSWER)).hasSize(code.equals("NOERROR") ? 1 : 0);
         }
+    }
+
+    @Test
+    void theCacheCountsBytes() {
+        List<String> asked = new ArrayList<>();
+        DnsForwarder caching = asking(new SimpleResolver(InetAddress.getLoopbackAddress()) {
+            @Override
+            public Message send(Message query) {
+                Name name = query.getQuestion().getName();
+                asked.add(name.toString());
+                Message answer = DnsAnswers.plain(query, Rcode.NOERROR);
+                answer.addRecord(Record.newRecord(name, Type.NULL, DClass.IN, 60, new byte[40_000]), Section.ANSWER);
+                return answer;
+            }
+        });
+        List.of("a.", "b.", "a.", "c.", "a.", "b.").forEach(name -> caching.ask(query(name, Type.NULL)));
+        assertThat(asked).containsExactly("a.", "b.", "c.", "b.");
     }
 }

@@ -14,11 +14,16 @@ import dev.troupe.service.dns.plan.ServerBlocks;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.assertj.core.api.AbstractStringAssert;
@@ -126,5 +131,32 @@ class DnsRulesControllerTest {
 
         cluster.edit(key, map -> map.withObject("/metadata/annotations").put(DnsConfigMaps.ANNOTATION, "true"));
         expect(node, CORP + LAB);
+    }
+
+    @Test
+    void readsFilesAsEditorsSaveThem() {
+        ObjectNode map = map("coredns-custom", "a.server", '\ufeff' + CORP);
+        for (Charset charset :
+                List.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
+            map.putObject("binaryData").put("b.server", ("# Büro\r\n" + LAB).getBytes(charset));
+            assertThat(sources.read(Map.of("coredns-custom", map)).text()).isEqualTo(CORP + LAB);
+        }
+    }
+
+    @Test
+    void followsTheNodesWithoutTheFileOfK3s() {
+        assertThat(sources.warnings(map("coredns", "Corefile", ". { hosts /etc/coredns/NodeHosts { fallthrough } }")))
+                .isEmpty();
+        ClusterDns node = node();
+        Callable<String> names = () -> {
+            node.save(directory.resolve("names.zone"));
+            return Files.readString(directory.resolve(NodeNames.FILE));
+        };
+        ResourceKey key = cluster.put((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-2"},
+             "status": {"addresses": [{"type": "InternalIP", "address": "192.0.2.2"}]}}""")).key();
+        await().atMost(TIMEOUT).until(names, "node-2 192.0.2.2\n"::equals);
+        cluster.remove(key);
+        await().atMost(TIMEOUT).until(names, String::isEmpty);
     }
 }

@@ -59,6 +59,7 @@ class ResolutionTest {
                 "web",
                 "{\"clusterIP\":\"10.96.0.7\",\"ports\":[{\"name\":\"http\",\"port\":80,\"protocol\":\"TCP\"}]}");
         service("out", "{\"type\":\"ExternalName\",\"externalName\":\"db.corp\"}");
+        dns.setNodes(NodeNames.parse("node-1 192.0.2.21 fd00::21"));
         server = serve(dns);
         otherAddress = "127.0.0.1:" + serve(other).port();
         otherHas("192.0.2.1 db.corp www.corp x.lab.corp a.sub.cluster.local");
@@ -135,6 +136,18 @@ class ResolutionTest {
         corp:53 {;errors;cache 30;forward . OTHER;}                        | db.corp      | A | db.corp. 192.0.2.1
         corp { forward . OTHER };lab.corp {;hosts { 192.0.2.9 x.lab.corp };} | x.lab.corp | A | x.lab.corp. 192.0.2.9
         a.x,;dns://corp:53;{;forward . OTHER;}                             | db.corp      | A | db.corp. 192.0.2.1
+        x { template IN A { answer "{{ .Name }} 60 IN A 192.0.2.7" } }     | a.B.x        | A | a.B.x. 192.0.2.7
+        x { template IN A { answer "{{ .Name }} 60 IN A 192.0.2.7" } }     | a.x          | AAAA | NOERROR
+        x { template IN ANY { answer "{{.Name}} CNAME web.@" } }           | a.x          | A | a.x. web.@., web.@. 10.96.0.7
+        x { template IN ANY { answer "{{.Name}} CNAME b.{{.Zone}}" } }     | a.x          | A | a.x. b.x., b.x. b.x.
+        x { template IN A {;match ^(.)-(?P<b>.);answer "{{.Name}} A 10.0.{{ index .Match 1 }}.{{ .Group.b }}";} } | 1-2.x | A | 1-2.x. 10.0.1.2
+        x { template IN A { answer "{{.Name}} A {{ .Group.b }}" } }        | a.x          | A | SERVFAIL
+        . { template ANY ANY corp { rcode NXDOMAIN };forward . OTHER }     | db.corp      | A | NXDOMAIN
+        corp { template IN A {;match ^www;fallthrough;};forward . OTHER }  | db.corp      | A | db.corp. 192.0.2.1
+        corp { template IN A { match ^www };forward . OTHER }              | db.corp      | A | SERVFAIL
+        x { rewrite name regex (.*).x node-1 answer auto }                 | id.x         | A | id.x. 192.0.2.21
+        x { errors }                                                       | Node-1       | AAAA | Node-1. fd00:0:0:0:0:0:0:21
+        x { rewrite name regex ^(.*\\.)?home\\.x\\.$ web.@ answer auto }      | id.home.x    | A | id.home.x. 10.96.0.7
         corp:5353 { forward . OTHER }                                      | db.corp      | A | SERVFAIL
         192.0.0.0/22 { forward . OTHER } | 1.2.0.192.in-addr.arpa | PTR | 1.2.0.192.in-addr.arpa. db.corp., 1.2.0.192.in-addr.arpa. www.corp., 1.2.0.192.in-addr.arpa. x.lab.corp., 1.2.0.192.in-addr.arpa. a.sub.cluster.local.
         local { forward . OTHER }                                          | web.@        | A | web.@. 10.96.0.7
@@ -169,6 +182,7 @@ class ResolutionTest {
         dns.save(directory.resolve("names.zone"));
         ClusterDns standIn = new ClusterDns(SITE);
         standIn.load(directory.resolve("names.zone"));
+        assertThat(ask(serve(standIn), "node-1", "A")).isEqualTo("node-1. 192.0.2.21");
         assertThat(ask(serve(standIn), "web.x", "A")).isEqualTo("web.x. 10.96.0.7");
     }
 

@@ -187,7 +187,8 @@ public final class DnsConfiguration {
         String key = path.substring(path.lastIndexOf('/') + 1);
         List<Directive> lines = new ArrayList<>();
         Stream.of(CUSTOM, COREDNS)
-                .filter(name -> data(name).containsKey(key))
+                // k3s writes this file itself. Here the names of nodes resolve without it.
+                .filter(name -> data(name).containsKey(key) || (name.equals(COREDNS) && key.equals("NodeHosts")))
                 .findFirst()
                 .ifPresentOrElse(
                         name -> lines.addAll(parse(new Remark.Source(name, key))),

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 
-/** The rules for some zones. As in CoreDNS, rewrites come first, then hosts, the cluster's names and other servers. */
+/** The rules for some zones. As in CoreDNS, rewrites come first, then templates, hosts, the cluster's names and other servers. */
 public final class ServerBlock {
     /** They run CoreDNS itself, or ask for what Troupe's server always does. */
     private static final Set<String> NEEDLESS =
@@ -17,6 +17,7 @@ public final class ServerBlock {
     private static final int LONGEST_CACHE_SECONDS = 3600;
 
     private final List<Rewrite> rewrites = new ArrayList<>();
+    private final List<AnswerTemplate> templates = new ArrayList<>();
     private final List<Hosts> hosts = new ArrayList<>();
     private final List<Forward> forwards = new ArrayList<>();
     private final boolean insideCluster;
@@ -46,6 +47,7 @@ public final class ServerBlock {
                     }
                     forwards.add(forward);
                 }
+                case "template" -> addTemplate(plugin, zones, reading);
                 case "kubernetes" -> checkKubernetes(plugin, domain, reading);
                 default -> {
                     if (!NEEDLESS.contains(plugin.name()) && !plugin.name().equals("cache")) {
@@ -53,6 +55,15 @@ public final class ServerBlock {
                     }
                 }
             }
+        }
+    }
+
+    /** CoreDNS takes more templates than Troupe, so one that cannot be used does not hold back the other rules. */
+    private void addTemplate(Directive plugin, Zones zones, Reading reading) {
+        try {
+            templates.add(new AnswerTemplate(plugin, zones, reading));
+        } catch (CorefileException unusable) {
+            reading.note(plugin, "the template is ignored: " + unusable.remark().text());
         }
     }
 
@@ -96,14 +107,22 @@ public final class ServerBlock {
         return Rewritten.of(rewrites, name);
     }
 
+    /** The first that answers this question. */
+    public Optional<AnswerTemplate> template(Name name, int type) {
+        return templates.stream()
+                .filter(template -> template.answers(name, type))
+                .findFirst();
+    }
+
     /** The records of a fixed host; absent for other names. */
     public Optional<List<Record>> fixed(Name name, int type) {
         return hosts.stream().flatMap(some -> some.find(name, type).stream()).findFirst();
     }
 
-    /** The first that matches, unless hosts without {@code fallthrough} have the name's zone. */
+    /** The first that matches, unless hosts or templates without {@code fallthrough} have the name's zone. */
     public Optional<Forward> forward(Name name, int type) {
         return hosts.stream().anyMatch(some -> some.ends(name, type))
+                        || templates.stream().anyMatch(some -> some.ends(name, type))
                 ? Optional.empty()
                 : forwards.stream().filter(forward -> forward.matches(name)).findFirst();
     }

@@ -92,6 +92,9 @@ class DnsConfigurationTest {
         a.server   | x {;hosts {;192.0.2.3 a.y;};}            | line 3: a.y is ignored
         a.server   | ;tls://x { forward . 192.0.2.1 }         | line 2: tls://x is ignored
         a.server   | x {;import common;}                      | line 2: import common is ignored
+        a.override | template IN A { answer "{{ .Remote }}" } | line 1: the template is ignored: only .Name
+        a.override | template IN A { answer "x A 1.2.3" }     | line 1: the template is ignored: "x A 1.2.3" is not a record
+        a.override | template IN A { answer "x NO 1" }        | line 1: the template is ignored
         a.conf     | x { forward . 192.0.2.1 }                | line 1: the key is ignored
         """)
     void whatIsLeftOutIsToldWithItsLine(String key, String text, String remark) {
