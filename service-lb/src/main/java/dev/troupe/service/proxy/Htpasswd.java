@@ -2,8 +2,11 @@ package dev.troupe.service.proxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.codec.TextFile;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,15 +32,25 @@ final class Htpasswd {
         JsonNode data = secret.path("data");
         if (byKey) {
             data.forEachEntry(
-                    (user, hash) -> hashes.put(user, decoded(hash.asText()).strip()));
+                    (user, hash) -> hashes.put(user, file(hash.asText()).strip()));
         } else {
-            decoded(Json.text(data, "auth"))
+            file(Json.text(data, "auth"))
                     .lines()
                     .map(line -> line.strip().split(":", 3))
                     .filter(fields -> fields.length > 1 && !fields[0].startsWith("#"))
                     .forEach(fields -> hashes.putIfAbsent(fields[0], fields[1]));
         }
         return hashes;
+    }
+
+    /** UTF-16 becomes UTF-8, which browsers send. Files that were joined can have a byte order mark in any line. */
+    private static String file(String base64) {
+        byte[] bytes = decoded(base64).getBytes(StandardCharsets.ISO_8859_1);
+        Charset charset = TextFile.charset(bytes);
+        if (!charset.equals(StandardCharsets.UTF_8)) {
+            bytes = new String(bytes, charset).getBytes(StandardCharsets.UTF_8);
+        }
+        return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("(?md)^\\xEF\\xBB\\xBF", "");
     }
 
     /** Empty if it is not base64. */
@@ -60,6 +73,13 @@ final class Htpasswd {
             computed = Crypt.crypt(password, hash);
         } else if (hash.startsWith("{SHA}")) {
             computed = "{SHA}" + Base64.getEncoder().encodeToString(DigestUtils.sha1(password));
+        } else if (hash.startsWith("{SSHA}")) {
+            byte[] stored = Base64.getDecoder().decode(hash.substring("{SSHA}".length()));
+            MessageDigest sha1 = DigestUtils.updateDigest(DigestUtils.getSha1Digest(), password);
+            int length = sha1.getDigestLength();
+            // The salt follows the digest.
+            byte[] salt = Arrays.copyOfRange(stored, length, stored.length);
+            return MessageDigest.isEqual(sha1.digest(salt), Arrays.copyOf(stored, length));
         } else if (hash.startsWith("{PLAIN}")) {
             computed = "{PLAIN}" + new String(password, StandardCharsets.ISO_8859_1);
         } else {
