@@ -38,6 +38,7 @@ public record Access(
      * @param copied the headers of its answer that the backend gets, and that a client cannot set
      * @param signIn to where a client is redirected after 401; null to pass the 401 on
      * @param returnTo for the header {@code X-Auth-Request-Redirect}
+     * @param headers further ones for the request to this server
      */
     public record External(
             boolean tls,
@@ -48,7 +49,8 @@ public record Access(
             String method,
             List<String> copied,
             @Nullable Template signIn,
-            Template returnTo) {}
+            Template returnTo,
+            List<RouteFilter.SetHeader> headers) {}
 
     public Verdict verdict(IpAddress client) {
         boolean asks = basic != null || external != null;

@@ -18,6 +18,7 @@ public sealed interface RouteFilter
                 RouteFilter.ToHttps,
                 RouteFilter.Hsts,
                 RouteFilter.SetHeader,
+                RouteFilter.ResponseHeader,
                 RouteFilter.BodyLimit,
                 RouteFilter.Timeouts,
                 RouteFilter.Speak,
@@ -51,8 +52,17 @@ public sealed interface RouteFilter
     /** @param value of {@code Strict-Transport-Security}, in responses to clients that use HTTPS */
     record Hsts(String value) implements RouteFilter {}
 
-    /** Sets a header of the request. */
+    /** Sets a header of the request. An empty value removes it. */
     record SetHeader(String name, Template value) implements RouteFilter {}
+
+    /** Gives the response a header, unless the value is empty. */
+    record ResponseHeader(String name, Template value, Mode mode) implements RouteFilter {
+        public enum Mode {
+            REPLACE,
+            ADD,
+            ADD_UNLESS_ERROR
+        }
+    }
 
     /** A request with a larger body gets 413. */
     record BodyLimit(long bytes) implements RouteFilter {}

@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.routes.Access;
+import dev.troupe.routes.RouteFilter;
 import dev.troupe.routes.ServiceBackendRef;
 import dev.troupe.routes.Template;
 import dev.troupe.service.ingress.adapter.BackendChooser;
@@ -28,6 +29,8 @@ final class AccessCheck {
     private static final Logger LOG = LoggerFactory.getLogger(AccessCheck.class);
     private static final Future<Optional<Reply>> PASS = Future.succeededFuture(Optional.empty());
     private static final Template ORIGINAL_URL = new Template("$scheme://$http_host$request_uri");
+    private static final RouteFilter.SetHeader REQUEST_ID =
+            new RouteFilter.SetHeader("X-Request-ID", new Template("$req_id"));
     private static final int FOUND = 302;
 
     private final RouteEngine engine;
@@ -46,27 +49,12 @@ final class AccessCheck {
 
     /** Completes on the request's event loop; empty if the request may pass. Changes the headers for the backend. */
     Future<Optional<Reply>> refusal(Access access) {
-        if (access.basic() != null) {
-            wanted.headers.remove(HttpHeaders.AUTHORIZATION);
-        }
-        if (access.external() != null) {
-            // Some frameworks do not tell a hyphen from an underscore.
-            for (String name : List.copyOf(wanted.headers.names())) {
-                if (access.external().copied().stream().anyMatch(copied -> isSame(copied, name))) {
-                    wanted.headers.remove(name);
-                }
-            }
-        }
         return switch (access.verdict(incoming.client.ip())) {
             case PASS -> PASS;
             case REFUSE ->
                 refuse(Reply.error(Reply.FORBIDDEN, "the address " + incoming.client.address() + " is not allowed"));
             case AUTHENTICATE -> authenticate(access.basic(), access.external(), access.either());
         };
-    }
-
-    private static boolean isSame(String header, String other) {
-        return header.replace('_', '-').equalsIgnoreCase(other.replace('_', '-'));
     }
 
     private static Future<Optional<Reply>> refuse(Reply reply) {
@@ -99,8 +87,9 @@ final class AccessCheck {
                 // Some services prefer these two, so the client must not choose them.
                 .set("X-Forwarded-Uri", wanted.variable("request_uri"))
                 .set("X-Forwarded-Method", request.method().name())
-                .set("X-Auth-Request-Redirect", external.returnTo().expand(wanted::variable))
-                .set("X-Request-ID", incoming.variable("req_id"));
+                .set("X-Auth-Request-Redirect", external.returnTo().expand(wanted::variable));
+        wanted.set(REQUEST_ID, headers);
+        external.headers().forEach(header -> wanted.set(header, headers));
         String uri = external.target().expand(wanted::variable);
         return servers(external, host, headers)
                 .compose(some -> relay.ask(some, HttpMethod.valueOf(external.method()), uri, headers))

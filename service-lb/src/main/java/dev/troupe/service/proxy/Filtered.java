@@ -8,6 +8,7 @@ import dev.troupe.routes.Found;
 import dev.troupe.routes.PatternRewrite;
 import dev.troupe.routes.RateLimit;
 import dev.troupe.routes.RouteFilter;
+import dev.troupe.routes.RouteFilter.ResponseHeader.Mode;
 import dev.troupe.routes.Rule;
 import dev.troupe.routes.ServiceBackendRef;
 import dev.troupe.routes.Template;
@@ -30,7 +31,6 @@ final class Filtered {
     /** For the backend. */
     final MultiMap headers;
 
-    final List<RouteFilter.Headers> ofResponse = new ArrayList<>(0);
     final List<ServiceBackendRef> mirrors = new ArrayList<>(0);
 
     /** Path and query for the backend. */
@@ -62,6 +62,8 @@ final class Filtered {
     long mostBytes = Long.MAX_VALUE;
     boolean logged = true;
 
+    private final List<RouteFilter.Headers> ofResponse = new ArrayList<>(0);
+    private final List<RouteFilter.Headers> unlessError = new ArrayList<>(0);
     private final Incoming incoming;
     private final Routes routes;
     private final Found found;
@@ -86,8 +88,13 @@ final class Filtered {
     private void apply(RouteFilter filter) {
         switch (filter) {
             case RouteFilter.Headers change when change.ofResponse() -> ofResponse.add(change);
-            case RouteFilter.Headers change -> change(change, headers);
-            case RouteFilter.SetHeader(String name, Template value) -> headers.set(name, value.expand(this::variable));
+            case RouteFilter.Headers change -> {
+                change.remove().forEach(name -> incoming.remove(headers, name));
+                change.set().keySet().forEach(name -> incoming.remove(headers, name));
+                change(change, headers);
+            }
+            case RouteFilter.SetHeader header -> set(header, headers);
+            case RouteFilter.ResponseHeader header -> prepare(header);
             case RouteFilter.Hsts(String value) -> {
                 if (incoming.client.secure()) {
                     ofResponse.add(new RouteFilter.Headers(
@@ -124,9 +131,46 @@ final class Filtered {
             case RouteFilter.Timeouts given -> timeouts = given;
             case RouteFilter.Speak given -> protocol = given;
             case RouteFilter.Cookie given -> cookie = given;
-            case Access given -> access = given;
+            case Access given -> guard(given);
             case RateLimit given -> rate = given;
             case Canary given -> canary = given;
+        }
+    }
+
+    /** The backend gets no password, and no header of the client in the place of the authentication service's. */
+    private void guard(Access given) {
+        access = given;
+        if (given.basic() != null) {
+            headers.remove(HttpHeaders.AUTHORIZATION);
+        }
+        if (given.external() != null) {
+            given.external().copied().forEach(name -> incoming.remove(headers, Incoming.usual(name)));
+        }
+    }
+
+    void set(RouteFilter.SetHeader header, MultiMap target) {
+        incoming.remove(target, header.name());
+        String value = header.value().expand(this::variable).strip();
+        if (!value.isEmpty()) {
+            target.set(header.name(), value);
+        }
+    }
+
+    private void prepare(RouteFilter.ResponseHeader header) {
+        String value = header.value().expand(this::variable).strip();
+        Map<String, String> added = value.isEmpty() ? Map.of() : Map.of(header.name(), value);
+        // Fails for characters that no header can have, while the request can still be refused.
+        HttpHeaders.headers().addAll(added);
+        List<String> removed = header.mode() == Mode.REPLACE ? List.of(header.name()) : List.of();
+        (header.mode() == Mode.ADD_UNLESS_ERROR ? unlessError : ofResponse)
+                .add(new RouteFilter.Headers(true, Map.of(), added, removed));
+    }
+
+    /** Changes the head of the response, whoever gives it. */
+    void changeResponse(int code, MultiMap head) {
+        ofResponse.forEach(change -> change(change, head));
+        if (code < Reply.BAD_REQUEST) {
+            unlessError.forEach(change -> change(change, head));
         }
     }
 
@@ -159,16 +203,21 @@ final class Filtered {
     String variable(String name) {
         return switch (name) {
             case "namespace" -> found.route().namespace();
+            case "ingress_name" -> found.route().name();
+            case "service_port" ->
+                service == null
+                        ? ""
+                        : service.portName().isEmpty() ? Integer.toString(service.portNumber()) : service.portName();
             case "service_name" -> service == null ? "" : service.name();
             // Without dots: an authentication service must judge the path that the pod gets.
-            case "uri" -> path;
+            case "uri", "document_uri" -> path;
             case "request_uri" -> incoming.withQuery(path);
             case "escaped_request_uri" -> URLEncoder.encode(incoming.withQuery(path), StandardCharsets.ISO_8859_1);
             default -> incoming.variable(name);
         };
     }
 
-    static void change(RouteFilter.Headers change, MultiMap headers) {
+    private static void change(RouteFilter.Headers change, MultiMap headers) {
         change.remove().forEach(headers::remove);
         change.set().forEach(headers::set);
         change.add().forEach(headers::add);

@@ -7,13 +7,19 @@ import dev.troupe.routes.RouteRequest;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +33,10 @@ final class Incoming {
     private static final CharSequence FORWARDED_PROTO = HttpHeaders.createOptimized("X-Forwarded-Proto");
     private static final CharSequence FORWARDED_PORT = HttpHeaders.createOptimized("X-Forwarded-Port");
 
+    /** What proxies, also those behind this one, say about a request. */
+    private static final Pattern OF_PROXIES =
+            Pattern.compile("x-(forwarded|original|auth-request)-.+|x-real-ip|content-length|transfer-encoding");
+
     final HttpServerRequest request;
     final ClientOrigin client;
     final RouteRequest compared;
@@ -36,6 +46,9 @@ final class Incoming {
 
     /** As it was sent. */
     final String path;
+
+    /** The names of the client's headers that have underscores or dots, by their {@link #usual} spelling. */
+    private final Map<String, List<String>> aliases = new HashMap<>();
 
     private @Nullable String id;
 
@@ -57,13 +70,36 @@ final class Incoming {
                                 .toList()
                         : request.headers().getAll(header),
                 new RegexBudget());
+        request.headers().forEach((header, _) -> {
+            if (header.indexOf('_') >= 0 || header.indexOf('.') >= 0) {
+                aliases.computeIfAbsent(usual(header), _ -> new ArrayList<>()).add(header);
+            }
+        });
+    }
+
+    /** CGI, PHP and some frameworks do not tell these spellings apart. */
+    static String usual(String header) {
+        return header.replace('_', '-').replace('.', '-').toLowerCase(Locale.ROOT);
+    }
+
+    /** Removes a header, with the client's other spellings of it. */
+    void remove(MultiMap headers, String name) {
+        headers.remove(name);
+        if (!aliases.isEmpty()) {
+            aliases.getOrDefault(usual(name), List.of()).forEach(headers::remove);
+        }
     }
 
     /** For another server: the client's headers, with the proxy's own account of the client. */
     MultiMap headers() {
         MultiMap headers = HopByHopHeaders.of(request.headers());
         headers.remove(HttpHeaders.EXPECT);
-        headers.remove(FORWARDED);
+        headers.remove(FORWARDED).remove(FORWARDED_HOST);
+        aliases.forEach((name, spellings) -> {
+            if (OF_PROXIES.matcher(name).matches()) {
+                spellings.forEach(headers::remove);
+            }
+        });
         HostAndPort authority = request.authority();
         if (authority != null) {
             headers.set(HOST, authority.toString()).set(FORWARDED_HOST, authority.toString());
@@ -83,15 +119,21 @@ final class Incoming {
         String rest = name.substring(name.indexOf('_') + 1);
         String value = switch (name) {
             case "scheme", "pass_access_scheme" -> client.scheme();
-            case "host" -> host;
+            case "https" -> client.secure() ? "on" : "";
+            case "host", "server_name" -> host;
+            case "server_port", "pass_port", "pass_server_port" -> Integer.toString(client.port());
+            case "server_protocol" ->
+                request.version() == HttpVersion.HTTP_2
+                        ? "HTTP/2.0"
+                        : request.version().alpnName().toUpperCase(Locale.ROOT);
             case "best_http_host" -> compared.header("host");
 
             case "args", "query_string" -> compared.query();
             case "is_args" -> compared.query().isEmpty() ? "" : "?";
 
             case "request_method" -> compared.method();
-            case "remote_addr", "binary_remote_addr" -> client.address();
-            case "req_id" -> id();
+            case "remote_addr", "binary_remote_addr", "the_real_ip", "proxy_add_x_forwarded_for" -> client.address();
+            case "req_id", "request_id" -> id();
             case String _ when name.startsWith("http_") -> compared.header(rest.replace('_', '-'));
             case String _ when name.startsWith("cookie_") -> compared.cookie(rest);
             case String _

@@ -234,7 +234,7 @@ final class RouteExchange {
     private void responding(int code, MultiMap head) {
         status = code;
         if (filtered != null) {
-            filtered.ofResponse.forEach(change -> Filtered.change(change, head));
+            filtered.changeResponse(code, head);
         }
         if (route != null) {
             engine.metrics().count(route, service(), code, System.nanoTime() - begunNanos);

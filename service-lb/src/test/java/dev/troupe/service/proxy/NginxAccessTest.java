@@ -239,4 +239,58 @@ final class NginxAccessTest {
         cluster.serve("shop/impostor", "login.example / web");
         assertThat(code("http://a/")).isEqualTo(401);
     }
+
+    @Test
+    void aSnippetSetsHeadersForTheServiceAndTheSignInPageGetsTheServersName() {
+        cluster.serve(
+                "shop/a",
+                "a / web",
+                "auth-url=http://login.example:" + login,
+                "auth-signin=https://in/?rd=%2F$server_name$escaped_request_uri",
+                "auth-snippet=proxy_set_header X-Site $http_host;",
+                "configuration-snippet=more_clear_input_headers X-Role;");
+        assertThat(cluster.get("http://a/x", "X_Site", "b", "X-Role", "root", "X_Original_URL", "/")
+                        .outcome())
+                .isEqualTo("302 https://in/?rd=%2Fa%2Fx");
+        assertThat(Stream.of("x-site", "x_site", "x-role", "x_original_url").map(asked.getFirst()::get))
+                .containsExactly("a", null, null, null);
+        assertThat(cluster.get("http://a/", "Cookie", "200").seen("x-site")).isEmpty();
+    }
+
+    @Test
+    void aSnippetSetsHeadersOfRequestsAndResponses() {
+        cluster.secret("shop/users", "auth", "ann:{PLAIN}open");
+        cluster.serve("shop/a", "a / web", "auth-type=basic", "auth-secret=users", """
+                configuration-snippet=# deny all;
+                proxy_set_header Authorization "Bearer ${ingress_name}:$service_port $server_protocol";
+                proxy_set_header X-Real-IP "";
+                proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection "upgrade";
+                more_set_headers "Policy: a 'self'; b" 'Seen-Uri: \\'none\\'';
+                add_header Cache-Control public;
+                add_header Seen-Pod hidden always;
+                proxy_hide_header Seen-Pod;""");
+        List<String> names =
+                List.of("policy", "seen-uri", "seen-pod", "cache-control", "seen-authorization", "seen-x-real-ip");
+        assertThat(names.stream().map(cluster.get("http://a/", as("ann:open"))::header))
+                .containsExactly("a 'self'; b", "'none'", "hidden", "public", "Bearer a:80 HTTP/1.1", "");
+        assertThat(names.stream().map(cluster.get("http://a/")::header))
+                .containsExactly("a 'self'; b", "'none'", "hidden", "", "", "");
+    }
+
+    @Test
+    void otherSpellingsOfTheProxysHeadersAreDroppedAndThoseOfApplicationsPass() {
+        cluster.serve("shop/a", "a / web", "proxy-body-size=1m");
+        assertThat(Stream.of(
+                                "X_Real_IP",
+                                "x-forwarded_for",
+                                "X.Forwarded.Host",
+                                "X_Forwarded_User",
+                                "X_Scheme",
+                                "Content_Length",
+                                "api_key")
+                        .filter(name -> cluster.get("http://a/", name, "chosen")
+                                .seen(name)
+                                .equals("chosen")))
+                .containsExactly("api_key");
+    }
 }

@@ -334,4 +334,10 @@ final class NginxRoutingTest {
         return Metrics.value(
                 "troupe_proxy_response_duration_seconds", "kind", "Ingress", "namespace", "shop", "route", "counted");
     }
+
+    @Test
+    void aRuleWithoutAPathHasTheRoot() {
+        cluster.serve("shop/a", "a  web ImplementationSpecific", "rewrite-target=/");
+        assertThat(cluster.get("http://a/static/app.js").outcome()).isEqualTo("200 /static/app.js");
+    }
 }

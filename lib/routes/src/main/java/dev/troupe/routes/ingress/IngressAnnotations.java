@@ -46,10 +46,12 @@ public record IngressAnnotations(List<String> guards, List<String> ignored, List
             "enable-owasp-core-rules", "enable-modsecurity",
             "modsecurity-snippet", "enable-modsecurity");
 
-    private static final Pattern OF_HOST = Pattern.compile(".+/(auth-tls-.+|server-snippets?|router\\.tls\\.options)");
+    private static final Pattern OF_HOST =
+            Pattern.compile(".+/(auth-tls-.+|server-snippets?( .+)?|router\\.tls\\.options)");
 
     /** Without these, a request could reach what the Ingress's author has kept from it. */
-    private static final Pattern CLOSES_IF_INVALID = Pattern.compile("auth-.+|.+-source-range|satisfy|rewrite-target");
+    private static final Pattern CLOSES_IF_INVALID =
+            Pattern.compile("auth-.+|.+-source-range|.+-snippet|satisfy|rewrite-target");
 
     /** Reads them, whatever the Ingress's class is. See {@link IngressClasses#withDefaults}. */
     public static IngressAnnotations of(JsonNode ingress) {

@@ -84,6 +84,12 @@ public final class IngressProblems {
                 + " answer 403, because Troupe does not obey " + String.join(", ", annotations.guards());
     }
 
+    /** The path of an entry of {@code http.paths}; {@code /} if it has none. */
+    public static String text(JsonNode path) {
+        String text = Json.text(path, "path");
+        return text.isEmpty() ? "/" : text;
+    }
+
     /** Whether an entry of {@code http.paths} looks like a regular expression or has a wildcard. */
     public static boolean isPattern(JsonNode path) {
         return PATTERN.matcher(Json.text(path, "path")).find();

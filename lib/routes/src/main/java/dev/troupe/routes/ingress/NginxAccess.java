@@ -7,6 +7,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.routes.Access;
 import dev.troupe.routes.HeaderNames;
+import dev.troupe.routes.RouteFilter;
 import dev.troupe.routes.ServiceBackendRef;
 import dev.troupe.routes.Template;
 import java.util.List;
@@ -14,13 +15,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the annotations of ingress-nginx that decide who may reach an Ingress. */
 final class NginxAccess {
     private static final Pattern URL = Pattern.compile(
-            "(https?|\\$scheme)://"
-                    + "(?:\\$(?:host|http_host|best_http_host)|([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:]+]))(?::([0-9]{1,5}))?([/?$].*)?");
+            "(https?|\\$scheme|\\$pass_access_scheme)://"
+                    + "(?:\\$(?:host|http_host|best_http_host|server_name)|([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:]+]))(?::([0-9]{1,5}))?([/?$].*)?");
     private static final Pattern SERVICE = Pattern.compile("([^.]+)\\.([^.]+)\\.svc(\\.cluster\\.local)?\\.?");
     private static final String RETURN = "$scheme://$http_host$escaped_request_uri";
 
@@ -32,15 +34,25 @@ final class NginxAccess {
         this.metadata = metadata;
     }
 
-    /** Null if everybody may. The caller closes the Ingress if one of the values is invalid. */
-    static @Nullable Access of(NginxValues values, ObjectMetaView metadata) {
+    /**
+     * Null if everybody may. The caller closes the Ingress if one of the values is invalid.
+     *
+     * @param input changes of the client's headers that an authentication service must see
+     */
+    static @Nullable Access of(NginxValues values, ObjectMetaView metadata, List<RouteFilter.SetHeader> input) {
+        HeaderSnippet snippet = HeaderSnippet.of(
+                values,
+                "auth-snippet",
+                read -> require(read.response.isEmpty() && read.hidden.isEmpty(), "it changes the service's response"));
+        List<RouteFilter.SetHeader> headers =
+                Stream.concat(input.stream(), snippet.request.stream()).toList();
         NginxAccess reader = new NginxAccess(values, metadata);
         values.flag("enable-global-auth", true); // IngressClasses has applied it
         Access access = new Access(
                 values.ranges("allowlist-source-range", "whitelist-source-range"),
                 values.ranges("denylist-source-range"),
                 values.peek("auth-type").equals("basic") ? values.get("auth-type", _ -> reader.basic()) : null,
-                values.get("auth-url", reader::external),
+                values.get("auth-url", url -> reader.external(url, headers)),
                 values.word("satisfy", "all", "all", "any").equals("any"));
         boolean open = access.allowed().isEmpty() && access.denied().isEmpty();
         return open && access.basic() == null && access.external() == null ? null : access;
@@ -57,7 +69,7 @@ final class NginxAccess {
                 values.get("auth-realm", text -> text.replaceAll("[^ -~]|[\"\\\\]", ""), ""));
     }
 
-    private Access.External external(String text) {
+    private Access.External external(String text, List<RouteFilter.SetHeader> headers) {
         Matcher url = URL.matcher(text);
         require(url.matches(), "it is no URL with a fixed host or $host");
         boolean tls = !url.group(1).equals("http");
@@ -72,16 +84,23 @@ final class NginxAccess {
         List<String> copied = values.tokens("auth-response-headers", "");
         copied.forEach(HeaderNames::requireChangeable);
         String parameter = values.text("auth-signin-redirect-param", "[\\w-]+", "the name of a parameter", "rd");
+        ServiceBackendRef service = service(host, port);
+        // At the proxy's own port, it would lead to any other site, with the node's address.
+        require(
+                service != null
+                        || headers.stream().noneMatch(header -> header.name().equalsIgnoreCase("Host")),
+                "a snippet can set Host only if this URL names a Service");
         return new Access.External(
                 tls,
                 host,
                 port,
-                service(host, port),
+                service,
                 new Template(target.matches("/.*|\\$(request_)?uri.*") ? target : '/' + target),
                 values.text("auth-method", "GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS", "a method", "GET"),
                 copied,
                 values.get("auth-signin", signIn -> signIn(signIn, parameter)),
-                values.get("auth-request-redirect", Template::new, new Template("$request_uri")));
+                values.get("auth-request-redirect", Template::new, new Template("$request_uri")),
+                headers);
     }
 
     private @Nullable ServiceBackendRef service(String host, int port) {

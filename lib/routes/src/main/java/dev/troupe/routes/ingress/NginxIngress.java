@@ -5,7 +5,6 @@ import static dev.troupe.routes.ingress.NginxValues.require;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.routes.Access;
 import dev.troupe.routes.Canary;
@@ -56,6 +55,7 @@ public final class NginxIngress {
     private final Map<String, Pattern> patterns = new HashMap<>();
     private final Map<String, String> invalidPaths = new TreeMap<>();
     private final List<RouteFilter> common = new ArrayList<>();
+    private final List<HeaderSnippet> snippets;
     private final @Nullable RouteFilter toHttps;
     private final @Nullable Access access;
     private final @Nullable Template rewrite;
@@ -68,7 +68,14 @@ public final class NginxIngress {
     NginxIngress(JsonNode ingress, NginxValues values) {
         this.values = values;
         NEEDLESS.forEach(name -> values.get(name, any -> any));
-        access = NginxAccess.of(values, ObjectMetaView.of(ingress));
+        HeaderSnippet ofPaths = HeaderSnippet.of(values, "configuration-snippet", _ -> {});
+        // The paths of other Ingresses could rely on that.
+        HeaderSnippet ofHost = HeaderSnippet.of(
+                values,
+                "server-snippet",
+                snippet -> require(snippet.request.isEmpty(), "it changes the requests of a whole host"));
+        snippets = List.of(ofHost, ofPaths);
+        access = NginxAccess.of(values, ObjectMetaView.of(ingress), ofPaths.input);
         boolean always = values.flag("force-ssl-redirect", false);
         toHttps = values.flag("ssl-redirect", false) || always ? new RouteFilter.ToHttps(always) : null;
         rewrite = values.get("rewrite-target", Template::new);
@@ -82,14 +89,11 @@ public final class NginxIngress {
         canary = values.flag("canary", false) ? condition() : null;
         readCommon();
         boolean useRegex = values.flag("use-regex", false);
-        IngressProblems.paths(ingress)
-                .map(path -> Json.text(path, "path"))
-                .distinct()
-                .forEach(path -> {
-                    if (useRegex || rewrites(path)) {
-                        compile(path);
-                    }
-                });
+        IngressProblems.paths(ingress).map(IngressProblems::text).distinct().forEach(path -> {
+            if (useRegex || rewrites(path)) {
+                compile(path);
+            }
+        });
     }
 
     private boolean rewrites(String path) {
@@ -241,6 +245,7 @@ public final class NginxIngress {
             return List.of();
         }
         List<RouteFilter> all = new ArrayList<>(USUAL_HEADERS);
+        snippets.forEach(snippet -> all.addAll(snippet.hidden));
         all.addAll(common);
         // The solvers of ACME challenges get the defaults of their class too, and must stay reachable.
         boolean challenge = path.startsWith(CHALLENGES);
@@ -257,6 +262,10 @@ public final class NginxIngress {
         if (cookie != null) {
             boolean literal = pattern == null && path.matches("/[!-:<-~]*");
             all.add(cookie.path().isEmpty() ? cookie.withPath(literal ? path : "/") : cookie);
+        }
+        for (HeaderSnippet snippet : snippets) {
+            all.addAll(snippet.request);
+            all.addAll(snippet.response);
         }
         return List.copyOf(all);
     }

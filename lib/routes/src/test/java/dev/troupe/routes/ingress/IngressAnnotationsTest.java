@@ -39,7 +39,22 @@ final class IngressAnnotationsTest {
                 "~auth-url=https://$http_x_login/",
                 "~auth-url=https://login.example/$ssl_client_cert",
                 "~auth-url=http://login.sso.svc",
-                "~auth-url=https://login.example&~auth-snippet=proxy_set_header A b;",
+                "~auth-url=https://login.example&~auth-snippet=proxy_set_header A b; return 200;",
+                "~auth-url=https://$host/&~auth-snippet=proxy_set_header Host other;",
+                "~auth-url=https://login.example&~auth-snippet=proxy_hide_header X-User;",
+                "~server-snippet=more_clear_input_headers X-User;",
+                "~configuration-snippet=add_header A b#; deny all;",
+                "~configuration-snippet=add_header A b; # c\ndeny all;",
+                "~configuration-snippet=add_header A b\ndeny all;",
+                "~configuration-snippet=add_header A 'b\\\\'; deny all; #';",
+                "~configuration-snippet=add_header A b; internal",
+                "~configuration-snippet=if ($args) { add_header A b; }",
+                "~configuration-snippet=add_header A 'b\\r\\nC: d';",
+                "~configuration-snippet=more_set_headers -s 404 'A: b';",
+                "~configuration-snippet=more_clear_input_headers X-*;",
+                "~configuration-snippet=proxy_set_header Content-Length 0;",
+                "~configuration-snippet=proxy_set_header A $1;",
+                "~configuration-snippet=proxy_set_header A $ssl_client_s_dn;",
                 "~auth-url=https://login.example&~auth-proxy-set-headers=shop/headers",
                 "~auth-url=https://login.example&~auth-response-headers=Content-Length",
                 "~auth-url=https://login.example&~satisfy=some",
@@ -72,6 +87,8 @@ final class IngressAnnotationsTest {
     @ValueSource(
             strings = {
                 "~auth-url= ",
+                "~auth-url=https://$server_name/&~auth-snippet=proxy_set_header A b;",
+                "~server-snippet=add_header A b;",
                 "~auth-url=https://login.example",
                 "~allowlist-source-range=::/0&~denylist-source-range=0.0.0.0/0",
                 "~auth-type=basic&~auth-secret=users&~auth-realm=Shop",
@@ -123,5 +140,13 @@ final class IngressAnnotationsTest {
         assertThat(IngressClasses.secrets(annotated("~auth-secret=shop/users")))
                 .containsExactly(new ResourceKey("secrets", "shop", "users"));
         assertThat(IngressClasses.secrets(annotated("~auth-secret=bank/users"))).isEmpty();
+    }
+
+    @Test
+    void anEmptySnippetChangesNothingAndALongOneIsRead() {
+        assertThat(of("~configuration-snippet=").nginx().applies()).isFalse();
+        assertThat(of("~configuration-snippet=add_header A '" + "b".repeat(16_000) + "';")
+                        .guards())
+                .isEmpty();
     }
 }

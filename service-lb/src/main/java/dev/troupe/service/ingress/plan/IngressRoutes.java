@@ -155,7 +155,7 @@ public record IngressRoutes(
         }
 
         private @Nullable Path path(String host, JsonNode path) {
-            String text = Json.text(path, "path");
+            String text = IngressProblems.text(path);
             String type = Json.text(path, "pathType");
             String invalid = nginx.invalidPaths().get(text);
             Found found = invalid == null
@@ -268,9 +268,9 @@ public record IngressRoutes(
         return name.substring(0, name.indexOf('/'));
     }
 
-    /** The hosts for which it may have certificates. */
+    /** The hosts for whose certificates it matters. */
     Set<String> tlsHosts() {
-        Set<String> all = new HashSet<>(tls.isEmpty() ? Set.of() : hosts);
+        Set<String> all = new HashSet<>(hosts);
         tls.forEach(each -> all.addAll(each.hosts()));
         return all;
     }

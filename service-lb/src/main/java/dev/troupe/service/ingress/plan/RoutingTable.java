@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,13 +73,9 @@ public final class RoutingTable {
      */
     public @Nullable String secret(String serverName, Predicate<String> hasName) {
         List<HostCertificates> all = certificates.all(serverName);
-        return all.stream()
-                .flatMap(each -> each.candidates().stream())
-                .filter(hasName)
-                .findFirst()
-                .or(() -> all.stream()
-                        .flatMap(each -> Stream.ofNullable(each.otherwise()))
-                        .findFirst())
+        return HostCertificates.choose(
+                        all, each -> each.candidates().stream().filter(offer -> hasName.test(offer.secret())))
+                .or(() -> HostCertificates.choose(all, each -> each.otherwise().stream()))
                 .orElse(null);
     }
 }

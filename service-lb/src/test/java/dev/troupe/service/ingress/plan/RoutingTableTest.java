@@ -270,4 +270,36 @@ final class RoutingTableTest {
         assertThat(leadsTo("h", "/b")).isEqualTo("bank/web");
         assertThat(leadsTo("g", "/a")).isEqualTo("shop/web");
     }
+
+    /** The site was created at 2, and the other namespace lists {@code a.x}. */
+    @ParameterizedTest
+    @CsvSource({
+        "a.x, *.x, 3, b.y, shop",
+        "a.x, *.x, 1, b.y, shop",
+        "a.x, '', 3, a.x, shop",
+        "*.x, *.x, 1, '', shop",
+        "b.x, *.x, 3, '', shop",
+        "*.x, *.x, 3, a.x, other"
+    })
+    void theNamespaceThatServesAHostChoosesItsCertificate(
+            String rule, String listed, String otherCreatedAt, String otherRule, String chosen) {
+        ObjectNode site = ingress("a", "2", rule + "|Prefix|/|web");
+        site.withArray("/spec/tls")
+                .addObject()
+                .put("secretName", "tls")
+                .putArray("hosts")
+                .add(listed);
+        ObjectNode other = ingress("a", otherCreatedAt, otherRule + "|Prefix|/|web");
+        other.withObject("/metadata").put("namespace", "other");
+        other.withArray("/spec/tls")
+                .addObject()
+                .put("secretName", "tls")
+                .putArray("hosts")
+                .add("a.x");
+        put(site);
+        put(other);
+        assertThat(table.secret("a.x", _ -> true)).isEqualTo(chosen + "/tls");
+        assertThat(table.secret("a.x", _ -> false)).isEqualTo(chosen + "/tls");
+        assertThat(table.secret("a.x", "other/tls"::equals)).isEqualTo("other/tls");
+    }
 }
