@@ -2,22 +2,29 @@ package dev.troupe.service.certificate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeStatusView;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressCertificates;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.certificate.adapter.AcmeClient;
+import dev.troupe.service.certificate.adapter.ChallengeCheck;
 import dev.troupe.service.certificate.plan.CertificateSettings;
 import dev.troupe.service.certificate.plan.CertificateStep;
 import dev.troupe.service.certificate.plan.Issued;
 import dev.troupe.service.certificate.plan.OrderLimits;
 import dev.troupe.service.certificate.plan.OrderRecord;
+import dev.troupe.service.certificate.plan.Site;
 import dev.troupe.service.certificate.plan.State;
 import dev.troupe.service.certificate.plan.Wanted;
+import dev.troupe.service.gateway.plan.ProxyPorts;
+import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -35,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -202,8 +210,10 @@ final class AcmeOrders {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             return Optional.of("cannot read the Secret kube-system/" + ACCOUNT.name() + ": " + Failures.text(e));
         }
-        Entry entry =
-                new Entry(wanted.secret(), record.begun(round.now()), new RunningOrder(client, wanted.hosts(), wake));
+        Entry entry = new Entry(
+                wanted.secret(),
+                record.begun(round.now()),
+                new RunningOrder(client, wanted.hosts(), check(wanted), wake));
         busy++;
         limits.count(wanted.hosts(), List.of(round.now()));
         running.put(record.key(), entry);
@@ -215,6 +225,24 @@ final class AcmeOrders {
             }
         });
         return Optional.empty();
+    }
+
+    /** For the ports of the ready nodes at which the ACME server can arrive. */
+    private ChallengeCheck check(Wanted wanted) {
+        List<Integer> ports =
+                wanted.sites().stream().flatMap(this::httpPorts).distinct().toList();
+        return new ChallengeCheck(feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(node -> node.asNode().status())
+                .filter(NodeStatusView::isReady)
+                .flatMap(status -> IpAddress.read(status.internalIP()).stream())
+                .flatMap(address -> ports.stream().map(port -> new InetSocketAddress(address.toInetAddress(), port)))
+                .toList());
+    }
+
+    private Stream<Integer> httpPorts(StoredObject site) {
+        return Site.isGateway(site)
+                ? feed.find(Gateways.PORTS).stream().flatMap(map -> ProxyPorts.httpPorts(map, site))
+                : Stream.of(settings.ingressPort());
     }
 
     private static CompletionStage<Boolean> store(CertificateRound round, OrderRecord record) {

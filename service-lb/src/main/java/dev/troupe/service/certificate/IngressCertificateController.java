@@ -37,6 +37,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -99,7 +100,12 @@ public final class IngressCertificateController implements Reconciler<String> {
                 .forEach(resource -> filters.add(FeedFilter.of(resource)));
         Stream.of(Gateways.CLASSES, Gateways.GATEWAYS, Gateways.HTTP_ROUTES, Gateways.GRPC_ROUTES)
                 .forEach(resource -> filters.add(FeedFilter.of(resource)));
-        Stream.of(ClusterCa.SECRET, AcmeOrders.ACCOUNT, IngressCertificates.CA, IngressCertificates.CHALLENGES)
+        Stream.of(
+                        ClusterCa.SECRET,
+                        AcmeOrders.ACCOUNT,
+                        IngressCertificates.CA,
+                        IngressCertificates.CHALLENGES,
+                        HostClaims.HOLDERS)
                 .forEach(key -> filters.add(FeedFilter.of(key.resource())
                         .inNamespace(key.namespace())
                         .named(key.name())));
@@ -157,7 +163,9 @@ public final class IngressCertificateController implements Reconciler<String> {
         named.retainAll(secrets);
         named.addAll(secrets);
         ClusterCa ca = ClusterCa.of(round);
-        HostClaims claims = new HostClaims(sites, list(Gateways.HTTP_ROUTES, Gateways.GRPC_ROUTES), this::grant);
+        Map<String, String> held =
+                round.find(HostClaims.HOLDERS) instanceof StoredObject map ? CertificateRound.data(map) : Map.of();
+        HostClaims claims = claims(sites, held);
         CertificateStep.Facts facts = new CertificateStep.Facts(settings, claims, ca.pem(), round.now());
         orders.begin(round, oldNodes.stream().findFirst());
         signed = 0;
@@ -177,10 +185,28 @@ public final class IngressCertificateController implements Reconciler<String> {
                             .add(wanted, state, present != null));
         }
         orders.end();
+        Map<String, String> holders = claims.holders(wishes.stream().filter(each -> secrets.contains(each.secret())));
+        if (!holders.equals(held)) {
+            round.storeMap(HostClaims.HOLDERS, Map.of(), holders);
+        }
         metrics.retain(secrets);
         sites.forEach(
                 site -> statuses.getOrDefault(site.key(), new SiteStatus()).write(round, site, context.events()));
         return round.result();
+    }
+
+    /** What no controller serves claims no host. */
+    private HostClaims claims(List<StoredObject> sites, Map<String, String> holders) {
+        Predicate<ResourceKey> exists = key -> context.feed().find(key).isPresent();
+        return new HostClaims(
+                sites.stream()
+                        .filter(site -> Site.requiredClass(site).stream().allMatch(exists))
+                        .toList(),
+                list(Gateways.HTTP_ROUTES, Gateways.GRPC_ROUTES).stream()
+                        .filter(Site::isAttached)
+                        .toList(),
+                this::grant,
+                holders);
     }
 
     /** Returns null for a certificate that is none of Troupe's business. */

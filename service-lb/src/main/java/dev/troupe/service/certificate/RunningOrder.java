@@ -1,6 +1,7 @@
 package dev.troupe.service.certificate;
 
 import dev.troupe.service.certificate.adapter.AcmeClient;
+import dev.troupe.service.certificate.adapter.ChallengeCheck;
 import dev.troupe.service.certificate.plan.Issued;
 import dev.troupe.service.certificate.plan.OrderRecord;
 import java.io.IOException;
@@ -23,9 +24,9 @@ final class RunningOrder {
     private volatile boolean cancelled;
 
     /** @param wake is called when it has answers to publish, and when it has ended */
-    RunningOrder(AcmeClient client, List<String> hosts, Runnable wake) {
+    RunningOrder(AcmeClient client, List<String> hosts, ChallengeCheck check, Runnable wake) {
         this.wake = wake;
-        this.thread = Thread.ofVirtual().name("acme-order").unstarted(() -> run(client, hosts));
+        this.thread = Thread.ofVirtual().name("acme-order").unstarted(() -> run(client, hosts, check));
     }
 
     void start() {
@@ -39,7 +40,7 @@ final class RunningOrder {
         thread.interrupt();
     }
 
-    private void run(AcmeClient client, List<String> hosts) {
+    private void run(AcmeClient client, List<String> hosts, ChallengeCheck check) {
         if (cancelled) {
             return;
         }
@@ -48,6 +49,7 @@ final class RunningOrder {
                 answers = wanted;
                 wake.run();
                 stored.await();
+                check.await(wanted);
             });
         } catch (AcmeException | IOException | InterruptedException | RuntimeException e) {
             failure = client.explain(e);

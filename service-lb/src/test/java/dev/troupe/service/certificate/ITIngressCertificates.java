@@ -138,6 +138,47 @@ final class ITIngressCertificates {
     }
 
     @Test
+    void theFirstNamespaceRenewsUntilAnAdministratorPrefersAnother() {
+        ResourceKey unserved =
+                ingress("guest", "old", "", "shop.example.com", "").key();
+        cluster.edit(unserved, tree -> tree.withObject("/spec").put("ingressClassName", "absent"));
+        ingress("shop", "web", OWN_CA, "shop.example.com", "web");
+        ActorRef<ReconcileLoop.Message> controller = startController(NO_SERVER);
+        awaitReason("shop", "web", "Issued");
+        String first = certificate("shop", "web");
+        testKit.stop(controller, Duration.ofMinutes(1));
+
+        ingress("guest", "web", OWN_CA, "shop.example.com", "web");
+        pass(Duration.ofDays(250));
+        startController(NO_SERVER);
+        eventually(() -> assertThat(certificate("shop", "web")).isNotEqualTo(first));
+        awaitReason("guest", "web", "HostOfOtherNamespace");
+
+        cluster.put((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Namespace",
+             "metadata": {"name": "guest", "annotations": {"troupe.dev/certificate-hosts": "*.com"}}}"""));
+        awaitReason("shop", "web", "HostOfOtherNamespace");
+    }
+
+    @Test
+    void anOrderWaitsForANodeThatDoesNotKnowItsChallenge() throws IOException {
+        cluster.put((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-1"}, "status": {
+             "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}], "conditions": [{"type": "Ready", "status": "True"}]}}"""));
+        ingress("shop", "web", "", "shop.example.com", "web");
+        try (Pebble pebble = new Pebble(folder, httpPort)) {
+            try (ServerSocket lagging = new ServerSocket(httpPort, 1, InetAddress.getLoopbackAddress())) {
+                lagging.setSoTimeout(120_000);
+                startController(pebble.settings());
+                lagging.accept().close();
+            }
+            startProxy();
+            awaitReason("shop", "web", "Issued");
+            assertThat(pebble.orders()).isOne();
+        }
+    }
+
+    @Test
     void keepsOutOfTheWayOfCertManager() {
         cluster.put((ObjectNode) Json.read("""
                 {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -214,7 +255,7 @@ final class ITIngressCertificates {
     void aSilentServerDelaysNoOtherCertificateAndItsOrderCountsAfterARestart() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CertificateSettings settings = new CertificateSettings(
-                    "https://127.0.0.1:" + silent.getLocalPort(), "", "", Duration.ZERO, List.of("internal"));
+                    "https://127.0.0.1:" + silent.getLocalPort(), "", "", Duration.ZERO, List.of("internal"), httpPort);
             ingress("shop", "public", "", "shop.example.com", "public");
             ActorRef<ReconcileLoop.Message> first = startController(settings);
             silent.setSoTimeout(120_000);

@@ -29,6 +29,7 @@ import javax.net.ssl.SSLSocket;
 /** Let's Encrypt's test server on the loopback address, with a DNS server that resolves every name to that address. */
 public final class Pebble implements AutoCloseable {
     private final Path folder;
+    private final int httpPort;
     private final int port = FreePorts.next();
     private final int managementPort = FreePorts.next();
     private final CertificateAuthority authority = CertificateAuthority.create("pebble", Instant.now());
@@ -37,6 +38,7 @@ public final class Pebble implements AutoCloseable {
     /** @param httpPort to which it connects to validate a challenge */
     public Pebble(Path folder, int httpPort) throws IOException {
         this.folder = folder;
+        this.httpPort = httpPort;
         Identity server = authority.server("pebble", List.of("127.0.0.1"), Instant.now());
         Files.writeString(folder.resolve("ca.pem"), authority.self().certificatePem());
         Files.writeString(folder.resolve("server.pem"), server.certificatePem() + server.keyPem());
@@ -79,7 +81,8 @@ public final class Pebble implements AutoCloseable {
                 "admin@example.com",
                 folder.resolve("ca.pem").toString(),
                 Duration.ZERO,
-                List.of("internal"));
+                List.of("internal"),
+                httpPort);
     }
 
     /** The CA of the certificates that it issues, in PEM. */

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.service.certificate.IngressCertificateController;
 import dev.troupe.service.certificate.Pebble;
+import dev.troupe.service.gateway.plan.ProxyPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +41,10 @@ final class ITGatewayAcme {
             cluster.awaitConditions("Gateway", "shop/web", "/listeners/0", "Programmed=True/Programmed");
             JsonNode ports = cluster.at("Service", "shop/gateway-web", "/spec/ports");
 
+            assertThat(ProxyPorts.httpPorts(
+                            cluster.objects.existing(Gateways.PORTS),
+                            cluster.objects.existing(new ResourceKey(Gateways.GATEWAYS, "shop", "web"))))
+                    .containsExactly(ports.at("/0/targetPort").asInt());
             try (Pebble pebble = new Pebble(folder, ports.at("/0/targetPort").asInt())) {
                 testKit.spawn(IngressCertificateController.create(
                         pebble.settings(),

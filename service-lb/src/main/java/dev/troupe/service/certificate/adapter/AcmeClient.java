@@ -60,7 +60,7 @@ public final class AcmeClient {
     @FunctionalInterface
     public interface Publisher {
         /**
-         * Returns when the answers are stored.
+         * Returns when they give the answers.
          *
          * @param answers as in {@link IngressCertificates#CHALLENGES}
          */

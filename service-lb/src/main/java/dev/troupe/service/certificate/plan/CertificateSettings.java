@@ -11,11 +11,17 @@ import java.util.List;
  * @param server the URL of an ACME server's directory; empty for none
  * @param email of the account; empty for none
  * @param caFile the only CAs to trust for that server; empty for the machine's
- * @param challengeDelay between the publication of a challenge's answer and the request to validate it
+ * @param challengeDelay between the check that the nodes know a challenge and the request to validate it
  * @param privateDomains names in these come from the cluster's CA
+ * @param ingressPort at which nodes serve Ingresses by HTTP
  */
 public record CertificateSettings(
-        String server, String email, String caFile, Duration challengeDelay, List<String> privateDomains) {
+        String server,
+        String email,
+        String caFile,
+        Duration challengeDelay,
+        List<String> privateDomains,
+        int ingressPort) {
     public CertificateSettings {
         if (!server.isEmpty() && !isHttps(server)) {
             throw new IllegalArgumentException("troupe.certificates.acme-server must be an https URL: " + server);
@@ -42,7 +48,8 @@ public record CertificateSettings(
                 section.getString("acme-email"),
                 section.getString("acme-ca-file"),
                 section.getDuration("challenge-delay"),
-                List.copyOf(section.getStringList("private-domains")));
+                List.copyOf(section.getStringList("private-domains")),
+                root.getInt("troupe.ingress.http-port"));
     }
 
     public boolean hasServer() {

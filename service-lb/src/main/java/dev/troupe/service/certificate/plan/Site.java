@@ -3,6 +3,7 @@ package dev.troupe.service.certificate.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.StoredObject;
@@ -25,11 +26,37 @@ public final class Site {
         return site.key().resource().equals(Gateways.GATEWAYS);
     }
 
-    /** All hosts that it names, for routes or certificates. */
+    /** The hosts that it names and serves. Those under {@code tls} count only if an Ingress takes requests for every host. */
     static Set<String> hosts(StoredObject site) {
-        return isGateway(site)
-                ? names(listeners(site).map(listener -> Json.text(listener, "hostname")))
-                : names(Stream.concat(ruleHosts(site).stream(), tls(site).flatMap(Site::listed)));
+        if (isGateway(site)) {
+            return names(listeners(site).map(listener -> Json.text(listener, "hostname")));
+        }
+        JsonNode spec = site.view().path("spec");
+        boolean everyHost = spec.path("rules").isEmpty()
+                || spec.path("rules")
+                        .valueStream()
+                        .anyMatch(rule -> Json.text(rule, "host").isEmpty());
+        return everyHost
+                ? names(Stream.concat(ruleHosts(site).stream(), tls(site).flatMap(Site::listed)))
+                : ruleHosts(site);
+    }
+
+    /** The class without which no controller serves it; empty if its spec names none. */
+    public static Optional<ResourceKey> requiredClass(StoredObject site) {
+        String name = isGateway(site)
+                ? Gateways.className(site)
+                : Json.text(site.view().path("spec"), "ingressClassName");
+        String resource = isGateway(site) ? Gateways.CLASSES : Resources.INGRESS_CLASSES;
+        return name.isEmpty() ? Optional.empty() : Optional.of(ResourceKey.clusterScoped(resource, name));
+    }
+
+    /** Whether a Gateway has accepted this route. */
+    public static boolean isAttached(StoredObject route) {
+        return route.view()
+                .at("/status/parents")
+                .valueStream()
+                .map(parent -> Conditions.in(parent.path("conditions"), "Accepted"))
+                .anyMatch(accepted -> Json.text(accepted, "status").equals("True"));
     }
 
     /** The hosts of an Ingress's rules. */

@@ -3,12 +3,14 @@ package dev.troupe.service.gateway.plan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.network.Gateways;
+import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The port of the nodes behind each port of each Gateway.
@@ -43,6 +45,17 @@ public record ProxyPorts(Map<String, Integer> numbers) {
 
     private static String key(Gateway gateway, Listener listener) {
         return gateway.object().header().uid() + '.' + listener.port() + (listener.secure() ? ".https" : ".http");
+    }
+
+    /** Those of a Gateway's HTTP listeners, from the ConfigMap. */
+    public static Stream<Integer> httpPorts(StoredObject map, StoredObject gateway) {
+        String prefix = gateway.header().uid() + '.';
+        return map.view()
+                .path("data")
+                .propertyStream()
+                .filter(entry ->
+                        entry.getKey().startsWith(prefix) && entry.getKey().endsWith(".http"))
+                .map(entry -> entry.getValue().asInt());
     }
 
     /** 0 if it has none. */

@@ -28,7 +28,7 @@ final class CertificateStepTest {
     private static final CertificateSettings WITH = settings(SERVER);
 
     private static CertificateSettings settings(String server) {
-        return new CertificateSettings(server, "", "", Duration.ZERO, WITHOUT.privateDomains());
+        return new CertificateSettings(server, "", "", Duration.ZERO, WITHOUT.privateDomains(), 80);
     }
 
     private static StoredObject object(String resource, String name, String issuer, String spec) {
@@ -53,8 +53,8 @@ final class CertificateStepTest {
             CertificateSettings settings, boolean certManager, @Nullable Issued present, StoredObject... all) {
         Map<Boolean, List<StoredObject>> isRoute = Stream.of(all)
                 .collect(Collectors.partitioningBy(each -> each.key().resource().equals(Gateways.HTTP_ROUTES)));
-        HostClaims claims =
-                new HostClaims(isRoute.getOrDefault(false, List.of()), isRoute.getOrDefault(true, List.of()), _ -> "");
+        HostClaims claims = new HostClaims(
+                isRoute.getOrDefault(false, List.of()), isRoute.getOrDefault(true, List.of()), _ -> "", Map.of());
         Wanted wanted = Wanted.of(List.of(all[0]), certManager, settings).getFirst();
         CertificateStep step = CertificateStep.decide(
                 wanted, present != null, present, new CertificateStep.Facts(settings, claims, "ca", NOW));
@@ -126,7 +126,7 @@ final class CertificateStepTest {
         String route = "'hostnames': ['a.example.com'], 'parentRefs': [{'name': 'g', 'namespace': '%s'}]";
         assertThat(List.of(
                         ingress("m/b", "", "*.example.com"),
-                        object(Gateways.GATEWAYS, "m/g", "", "'listeners': [{'hostname': '*.com'}]"),
+                        object(Gateways.GATEWAYS, "m/g", "", "'listeners': [{'hostname': '*.example.com'}]"),
                         object(Gateways.HTTP_ROUTES, "n/r", "", route.formatted("m"))))
                 .allSatisfy(
                         other -> assertThat(decide(WITH, null, exact, other)).isEqualTo("HostOfOtherNamespace"));
@@ -152,5 +152,31 @@ final class CertificateStepTest {
         assertThat(Wanted.of(all, false, WITH))
                 .extracting(wanted -> wanted.secret().name() + wanted.hosts())
                 .containsExactly("a-troupe-tls[a.example.com]", "own[c.example.com]");
+    }
+
+    @Test
+    void farWildcardsAndHostsWithoutRulesClaimNothing() {
+        assertThat(decide(
+                        WITH,
+                        null,
+                        ingress("n/a", "", "a.example.com"),
+                        ingress("m/a", "", "*.com"),
+                        object(Gateways.GATEWAYS, "m/g", "", "'listeners': [{'hostname': '*.com'}]"),
+                        object(
+                                Resources.INGRESSES,
+                                "m/b",
+                                "",
+                                "'rules': [{'host': 'b'}], 'tls': [{'hosts': ['a.example.com']}]")))
+                .isEqualTo("Order");
+    }
+
+    @Test
+    void aSecretDoesNotMakeItsNamespaceTheHolder() {
+        assertThat(decide(
+                        WITH,
+                        issued(SERVER, 70),
+                        ingress("n/a", "", "a.example.com"),
+                        ingress("m/a", "", "a.example.com")))
+                .isEqualTo("HostOfOtherNamespace");
     }
 }
