@@ -9,7 +9,6 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package dev.troupe.service.ingress;
 
-import dev.troupe.proxy.gateway.plan.GatewayService;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -14,9 +13,9 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.service.gateway.GatewayController;
 import dev.troupe.proxy.gateway.plan.GatewayService;
 import dev.troupe.proxy.gateway.plan.ProxyNode;
+import dev.troupe.service.gateway.GatewayController;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.util.ArrayList;
 import java.util.HashSet;

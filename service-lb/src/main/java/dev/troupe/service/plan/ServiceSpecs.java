@@ -1,12 +1,12 @@
 package dev.troupe.service.plan;
 
-import dev.troupe.proxy.gateway.plan.GatewayService;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.proxy.gateway.plan.GatewayService;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

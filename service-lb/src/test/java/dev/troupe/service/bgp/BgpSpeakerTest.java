@@ -1,6 +1,5 @@
 package dev.troupe.service.bgp;
 
-import dev.troupe.proxy.gateway.plan.GatewayService;
 import static dev.troupe.service.bgp.BgpCluster.V4;
 import static dev.troupe.service.bgp.BgpCluster.V6;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,13 +15,13 @@ import dev.troupe.protocol.network.BgpPeers;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.proxy.gateway.plan.GatewayService;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.bgp.plan.BirdConfig;
 import dev.troupe.service.bgp.plan.SessionState;
 import dev.troupe.service.bgp.plan.SessionState.Reason;
 import dev.troupe.service.bgp.plan.SpeakerPlan;
 import dev.troupe.service.loadbalancer.BalancedServices;
-import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.Metrics;

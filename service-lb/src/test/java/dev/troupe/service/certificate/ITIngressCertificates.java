@@ -35,9 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -133,6 +131,47 @@ final class ITIngressCertificates {
     }
 
     @Test
+    void theFirstNamespaceRenewsUntilAnAdministratorPrefersAnother() {
+        ResourceKey unserved =
+                ingress("guest", "old", "", "shop.example.com", "").key();
+        cluster.edit(unserved, tree -> tree.withObject("/spec").put("ingressClassName", "absent"));
+        ingress("shop", "web", OWN_CA, "shop.example.com", "web");
+        ActorRef<ReconcileLoop.Message> controller = startController(NO_SERVER);
+        awaitReason("shop", "web", "Issued");
+        String first = certificate("shop", "web");
+        testKit.stop(controller, Duration.ofMinutes(1));
+
+        ingress("guest", "web", OWN_CA, "shop.example.com", "web");
+        pass(Duration.ofDays(250));
+        startController(NO_SERVER);
+        eventually(() -> assertThat(certificate("shop", "web")).isNotEqualTo(first));
+        awaitReason("guest", "web", "HostOfOtherNamespace");
+
+        cluster.put((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Namespace",
+             "metadata": {"name": "guest", "annotations": {"troupe.dev/certificate-hosts": "*.com"}}}"""));
+        awaitReason("shop", "web", "HostOfOtherNamespace");
+    }
+
+    @Test
+    void anOrderWaitsForANodeThatDoesNotKnowItsChallenge() throws IOException {
+        cluster.put((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "node-1"}, "status": {
+             "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}], "conditions": [{"type": "Ready", "status": "True"}]}}"""));
+        ingress("shop", "web", "", "shop.example.com", "web");
+        try (Pebble pebble = new Pebble(folder, httpPort)) {
+            try (ServerSocket lagging = new ServerSocket(httpPort, 1, InetAddress.getLoopbackAddress())) {
+                lagging.setSoTimeout(120_000);
+                startController(pebble.settings());
+                lagging.accept().close();
+            }
+            startProxy();
+            awaitReason("shop", "web", "Issued");
+            assertThat(pebble.orders()).isOne();
+        }
+    }
+
+    @Test
     void keepsOutOfTheWayOfCertManager() {
         cluster.put((ObjectNode) Json.read("""
                 {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
@@ -209,7 +248,7 @@ final class ITIngressCertificates {
     void aSilentServerDelaysNoOtherCertificateAndItsOrderCountsAfterARestart() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             CertificateSettings settings = new CertificateSettings(
-                    "https://127.0.0.1:" + silent.getLocalPort(), "", "", Duration.ZERO, List.of("internal"));
+                    "https://127.0.0.1:" + silent.getLocalPort(), "", "", Duration.ZERO, List.of("internal"), httpPort);
             ingress("shop", "public", "", "shop.example.com", "public");
             ActorRef<ReconcileLoop.Message> first = startController(settings);
             silent.setSoTimeout(120_000);
@@ -226,22 +265,17 @@ final class ITIngressCertificates {
     }
 
     @Test
-    void aNodeCatchesUpBeforeItPassesAChallengeOn() throws IOException {
+    void aNodeAnswersOnlyTheClustersChallengesAndOnlyForTheirHost() throws IOException {
         ingress("shop", "web", "", "shop.example.com", "");
         cluster.put(IngressCertificates.CHALLENGES, (ObjectNode) Json.read("""
                 {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "kube-system"}}"""));
         startProxy();
-        eventually(() -> {
-            cluster.holdFeed();
-            String token = "t" + cluster.head();
-            cluster.edit(
-                    IngressCertificates.CHALLENGES, map -> map.putObject("data").put(token, "shop.example.com yes"));
-            CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(cluster::releaseFeed);
-            assertThat(challenge("shop.example.com", token))
-                    .startsWith("HTTP/1.1 200")
-                    .endsWith("yes");
-            assertThat(challenge("other.example.com", token)).startsWith("HTTP/1.1 404");
-        });
+        cluster.edit(
+                IngressCertificates.CHALLENGES, map -> map.putObject("data").put("token", "shop.example.com yes"));
+        eventually(() -> assertThat(challenge("shop.example.com", "token"))
+                .startsWith("HTTP/1.1 200")
+                .endsWith("yes"));
+        assertThat(challenge("other.example.com", "token")).startsWith("HTTP/1.1 404");
         // It is routed to the Ingress's Service, which does not exist.
         assertThat(challenge("shop.example.com", "of-the-application")).startsWith("HTTP/1.1 503");
     }

@@ -342,4 +342,10 @@ final class NginxRoutingTest {
                 "route",
                 "counted");
     }
+
+    @Test
+    void aRuleWithoutAPathHasTheRoot() {
+        cluster.serve("shop/a", "a  web ImplementationSpecific", "rewrite-target=/");
+        assertThat(cluster.get("http://a/static/app.js").outcome()).isEqualTo("200 /static/app.js");
+    }
 }
