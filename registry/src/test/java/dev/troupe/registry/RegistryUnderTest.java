@@ -43,7 +43,9 @@ import javax.net.ssl.SSLContext;
 final class RegistryUnderTest implements AutoCloseable {
     static final String IMAGE = RegistryNames.MEDIA_TYPES.getFirst();
 
-    final ManualClock clock = new ManualClock(Instant.now());
+    /** It is ahead, because the API compares the deadlines of the registry's writes with the real time. */
+    final ManualClock clock = new ManualClock(Instant.now().plus(Duration.ofDays(1)));
+
     final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final ServerFixture api;
     private final Path folder;
