@@ -111,6 +111,11 @@ public record ProxyCommand(Config config, Path jar, Path accessLogs) {
                 "-XX:-ShrinkHeapInSteps",
                 "-XX:TrimNativeHeapInterval=10000",
                 "-XX:CICompilerCount=2",
+                // Code that runs only at the start is not worth the compilers' time and memory.
+                "-XX:Tier0InvokeNotifyFreqLog=9",
+                "-XX:Tier0BackedgeNotifyFreqLog=12",
+                "-XX:Tier4InvocationThreshold=15000",
+                "-XX:Tier4CompileThreshold=40000",
                 "-XX:-UsePerfData",
                 "-XX:-UseContainerSupport",
                 "--enable-native-access=ALL-UNNAMED",

@@ -49,6 +49,8 @@ cd root
 pivot_root . old
 umount -l /old
 
+# With an arena for each thread, the C library would keep what the compilers have freed.
+export MALLOC_ARENA_MAX=1
 only=-all,+net_bind_service
 exec setpriv --reuid "$uid" --regid "$gid" --clear-groups --no-new-privs --pdeathsig KILL \
   --inh-caps $only --ambient-caps $only --bounding-set $only -- "$@"
