@@ -3,6 +3,8 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.multijvm.Runbook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,12 +24,12 @@ final class BackupDrill {
     private static final String POD = "on-m2";
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    private final Machine control;
+    private final TestMachine control;
     private final Runbook.Shell shell;
 
-    BackupDrill(Machine control) {
+    BackupDrill(TestMachine control) {
         this.control = control;
-        this.shell = control.shellWithCheckout();
+        this.shell = control::shellWithCheckout;
     }
 
     private static Runbook runbook(String heading) {
@@ -53,7 +55,7 @@ final class BackupDrill {
         runbook("Set it up").follow(shell);
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(
-                                control.attempt(Machine.TROUPE, "status").output())
+                                control.attempt(TestMachine.TROUPE, "status").output())
                         .contains("m1 ships all changes to /mnt/backups", "there     last full backup"));
         String alerts = Files.readString(Machines.CHECKOUT.resolve("packaging/monitoring/alerts.yml"));
         assertThat(kubectl("get", "--raw", "/metrics"))

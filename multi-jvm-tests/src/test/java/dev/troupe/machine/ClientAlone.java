@@ -3,6 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import dev.troupe.consistency.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,9 @@ import java.nio.file.Path;
 final class ClientAlone {
     private static final String HOME = "/srv/laptop";
 
-    private final Machine machine;
+    private final TestMachine machine;
 
-    ClientAlone(Machine machine, Path archive, String kubeconfig) throws IOException {
+    ClientAlone(TestMachine machine, Path archive, String kubeconfig) throws IOException {
         this.machine = machine;
         Files.copy(archive, Files.createDirectories(machine.file(HOME)).resolve("client.tar.gz"));
         machine.run("install", "-D", kubeconfig, HOME + "/.kube/config");

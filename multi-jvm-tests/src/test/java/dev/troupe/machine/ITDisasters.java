@@ -3,6 +3,9 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;
 import dev.troupe.multijvm.OwnCluster;
@@ -47,9 +50,9 @@ class ITDisasters {
     private static final List<String> WRITTEN = new ArrayList<>(List.of("kube-root-ca.crt"));
 
     private static Machines machines;
-    private static Machine m1;
-    private static Machine m2;
-    private static Machine m3;
+    private static TestMachine m1;
+    private static TestMachine m2;
+    private static TestMachine m3;
 
     @BeforeAll
     static void start() throws Exception {
@@ -57,7 +60,7 @@ class ITDisasters {
         m1 = machines.machine(1);
         m2 = machines.machine(2);
         m3 = machines.machine(3);
-        for (Machine machine : List.of(m1, m2, m3)) {
+        for (TestMachine machine : List.of(m1, m2, m3)) {
             ITMachines.installService(machine);
             // The nodes live for minutes and share this host, so the optimizing compiler would only delay their starts.
             Files.writeString(machine.file("/etc/default/troupe"), "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1\n");
@@ -74,7 +77,7 @@ class ITDisasters {
                 .findFirst()
                 .orElseThrow();
         awaitOutput(m1, "kubectl get --raw /readyz", "ok");
-        for (Machine machine : List.of(m2, m3)) {
+        for (TestMachine machine : List.of(m2, m3)) {
             setUp.getLast()
                     .with(setUp.getLast().steps().getFirst().commands(), join + options(machine))
                     .follow(shell(machine));
@@ -163,7 +166,7 @@ class ITDisasters {
 
         Runbook.of(PAGE, "Go back in time").with("10m", revision).follow(shell(m1));
         awaitOutput(m1, "kubectl get --raw /readyz", "ok");
-        for (Machine other : List.of(m2, m3)) {
+        for (TestMachine other : List.of(m2, m3)) {
             rejoin(other, m1);
             assertHasAllWrites(other);
         }
@@ -172,7 +175,7 @@ class ITDisasters {
     }
 
     /** The machine's volume stays. */
-    private static void rejoin(Machine machine, Machine through) {
+    private static void rejoin(TestMachine machine, TestMachine through) {
         writeVolume(machine);
         List<Runbook> blocks = Runbook.all(PAGE, "Join a control node again");
         awaitOutput(through, "kubectl get --raw /readyz", "ok");
@@ -183,7 +186,7 @@ class ITDisasters {
         assertThat(run(machine, "cat " + VOLUME + "/orders")).isEqualTo("precious\n");
     }
 
-    private static void writeVolume(Machine machine) {
+    private static void writeVolume(TestMachine machine) {
         run(machine, "mkdir -p " + VOLUME + "; echo precious >" + VOLUME + "/orders");
     }
 
@@ -230,7 +233,7 @@ class ITDisasters {
         assertHasAllWrites(m1);
 
         m1.run("systemctl", "stop", "troupe");
-        for (Machine former : List.of(m2, m3)) {
+        for (TestMachine former : List.of(m2, m3)) {
             former.start();
             former.run("systemctl", "start", "troupe");
         }
@@ -268,7 +271,7 @@ class ITDisasters {
     }
 
     /** It stops, and refuses its next start. */
-    private static void assertGivesWay(Machine former) {
+    private static void assertGivesWay(TestMachine former) {
         awaitOutput(
                 former, "journalctl -b -u troupe", "IllegalStateException: a cluster that was restored from this one");
         assertThat(former.run("ip", "address")).doesNotContain(ENDPOINT);
@@ -276,29 +279,29 @@ class ITDisasters {
     }
 
     /** It starts no node when its power is back. */
-    private static void lose(Machine machine) {
+    private static void lose(TestMachine machine) {
         machine.run("systemctl", "disable", "troupe");
         machine.cutPower();
     }
 
-    private static void assertWholeAgain(Machine machine) {
+    private static void assertWholeAgain(TestMachine machine) {
         assertHasAllWrites(machine);
         awaitHealthy(machine);
     }
 
-    private static void awaitHealthy(Machine machine) {
+    private static void awaitHealthy(TestMachine machine) {
         awaitOutput(machine, "troupe status", HEALTHY);
     }
 
     /** Asks the machine's own API. */
-    private static void assertHasAllWrites(Machine machine) {
+    private static void assertHasAllWrites(TestMachine machine) {
         awaitOutput(
                 machine,
                 "kubectl get configmaps --request-timeout=10s --server=https://" + machine.address() + ":6443",
                 WRITTEN.toArray(String[]::new));
     }
 
-    private static void awaitOutput(Machine machine, String command, String... expected) {
+    private static void awaitOutput(TestMachine machine, String command, String... expected) {
         await(machine.name() + ": " + command)
                 .atMost(SOON)
                 .pollDelay(Duration.ZERO)
@@ -316,21 +319,21 @@ class ITDisasters {
     }
 
     /** The machines are slow, because they share one host. */
-    private static String options(Machine machine) {
+    private static String options(TestMachine machine) {
         return " --apiserver-advertise-address=" + machine.address()
                 + " --runtime=simulated --set=troupe.timeout-scale=3";
     }
 
-    private static Runbook.Shell shell(Machine machine) {
-        return script -> machine.shellWithCheckout()
-                .run("kubectl() { /srv/kubectl --kubeconfig=" + ADMIN + " \"$@\"; }\n" + script);
+    private static Runbook.Shell shell(TestMachine machine) {
+        return script ->
+                machine.shellWithCheckout("kubectl() { /srv/kubectl --kubeconfig=" + ADMIN + " \"$@\"; }\n" + script);
     }
 
-    private static String run(Machine machine, String commands) {
+    private static String run(TestMachine machine, String commands) {
         return new Runbook(commands).follow(shell(machine));
     }
 
-    private static Subprocess.Result attempt(Machine machine, String commands) {
+    private static Subprocess.Result attempt(TestMachine machine, String commands) {
         return new Runbook(commands).attempt(shell(machine));
     }
 }

@@ -3,6 +3,9 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.node.adapter.HostPrograms;
@@ -53,25 +56,25 @@ class ITMachines {
 
     @Test
     void aNewcomersClusterRunsPods() throws IOException {
-        Machine machine = machines.machine(1);
+        TestMachine machine = machines.machine(1);
         String here = "--dir=/var/lib/troupe/local";
-        machine.run(Machine.TROUPE, "up", "--nodes=2", "--isolated", here);
+        machine.run(TestMachine.TROUPE, "up", "--nodes=2", "--isolated", here);
         try {
-            machine.run(Machine.TROUPE, "image", "load", here, IMAGES);
+            machine.run(TestMachine.TROUPE, "image", "load", here, IMAGES);
 
             runsPods(machine, "/var/lib/troupe/local/kubeconfig", "node-1", "node-2");
-            assertThat(machine.run(Machine.TROUPE, "status", here)).contains("containers by ");
+            assertThat(machine.run(TestMachine.TROUPE, "status", here)).contains("containers by ");
         } finally {
-            machine.run(Machine.TROUPE, "down", "--purge", here);
+            machine.run(TestMachine.TROUPE, "down", "--purge", here);
         }
         assertThat(machine.run("ip", "netns", "list")).isBlank();
     }
 
     @Test
     void machinesFormAClusterThatSurvivesARebootAPowerCutAndADisaster() throws IOException {
-        Machine first = machines.machine(1);
-        Machine second = machines.machine(2);
-        String said = first.run(Machine.TROUPE, "init", "--apiserver-advertise-address=" + first.address());
+        TestMachine first = machines.machine(1);
+        TestMachine second = machines.machine(2);
+        String said = first.run(TestMachine.TROUPE, "init", "--apiserver-advertise-address=" + first.address());
         startService(first);
         String join = said.lines()
                 .filter(line -> line.strip().startsWith("troupe join "))
@@ -81,11 +84,11 @@ class ITMachines {
         second.run(
                 "sh",
                 "-c",
-                join.replaceFirst("troupe", Machine.TROUPE) + " --apiserver-advertise-address=" + second.address());
+                join.replaceFirst("troupe", TestMachine.TROUPE) + " --apiserver-advertise-address=" + second.address());
         startService(second);
         String admin = "/etc/troupe/admin.conf";
         awaitNodes(first, admin, "m1", "m2");
-        assertThat(first.run(Machine.TROUPE, "image", "load", "--all", IMAGES))
+        assertThat(first.run(TestMachine.TROUPE, "image", "load", "--all", IMAGES))
                 .contains("m1: docker.io/library/" + IMAGE, "m2: docker.io/library/" + IMAGE);
         runsPods(first, admin, "m1", "m2");
         showsKubeletPaths(second);
@@ -106,7 +109,7 @@ class ITMachines {
     }
 
     /** Programs on the host find the node's folders. */
-    private static void showsKubeletPaths(Machine machine) {
+    private static void showsKubeletPaths(TestMachine machine) {
         assertThat(machine.run("ls", "/var/lib/kubelet/")).contains("plugins_registry");
         assertThat(machine.run("grep", " /var/log/", "/proc/mounts"))
                 .containsOnlyOnce(" /var/log/pods ")
@@ -114,7 +117,7 @@ class ITMachines {
     }
 
     /** A worker alone; then the only control node; then the worker, whose control node is away. */
-    private static void shutDownInOrder(Machine first, Machine second, String admin) throws IOException {
+    private static void shutDownInOrder(TestMachine first, TestMachine second, String admin) throws IOException {
         ShutdownWitnesses onFirst = new ShutdownWitnesses(first);
         ShutdownWitnesses onSecond = new ShutdownWitnesses(second);
         awaitOk(first, admin, "apply", "-f", onFirst.manifests(IMAGE).toString());
@@ -165,7 +168,7 @@ class ITMachines {
         }
     }
 
-    private static void awaitReady(Machine machine, String kubeconfig, ShutdownWitnesses... all) {
+    private static void awaitReady(TestMachine machine, String kubeconfig, ShutdownWitnesses... all) {
         for (ShutdownWitnesses witnesses : all) {
             for (String pod : witnesses.pods()) {
                 awaitOk(machine, kubeconfig, "wait", "pod", pod, "--for=condition=Ready", "--timeout=10s");
@@ -173,20 +176,20 @@ class ITMachines {
         }
     }
 
-    private static void awaitLog(Machine machine, String kubeconfig, String pod, String log) {
+    private static void awaitLog(TestMachine machine, String kubeconfig, String pod, String log) {
         await("the log of " + pod)
                 .atMost(SOON)
                 .untilAsserted(() ->
                         assertThat(awaitOk(machine, kubeconfig, "logs", pod)).isEqualTo(log));
     }
 
-    private static void startService(Machine machine) throws IOException {
+    private static void startService(TestMachine machine) throws IOException {
         installService(machine);
         machine.run("systemctl", "enable", "--now", "troupe");
     }
 
     /** As in docs/start/install.md for a checkout at /opt/troupe. */
-    static void installService(Machine machine) throws IOException {
+    static void installService(TestMachine machine) throws IOException {
         Files.copy(
                 Machines.CHECKOUT.resolve("packaging/systemd/troupe.service"),
                 machine.file("/etc/systemd/system/troupe.service"),
@@ -200,7 +203,7 @@ class ITMachines {
         machine.run("systemctl", "daemon-reload");
     }
 
-    static void awaitNodes(Machine machine, String kubeconfig, String... nodes) {
+    static void awaitNodes(TestMachine machine, String kubeconfig, String... nodes) {
         await("all nodes are Ready")
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(500))
@@ -223,7 +226,7 @@ class ITMachines {
     }
 
     /** The main function, on each of the nodes: a running pod, its log, and a command in it. */
-    static void runsPods(Machine machine, String kubeconfig, String... nodes) {
+    static void runsPods(TestMachine machine, String kubeconfig, String... nodes) {
         for (String node : nodes) {
             String pod = "on-" + node;
             String overrides = "{\"spec\":{\"terminationGracePeriodSeconds\":1,\"nodeName\":\"" + node + "\"}}";
@@ -247,7 +250,7 @@ class ITMachines {
     }
 
     /** Repeats the command while the API's node is still starting. */
-    static String awaitOk(Machine machine, String kubeconfig, String... arguments) {
+    static String awaitOk(TestMachine machine, String kubeconfig, String... arguments) {
         return await(String.join(" ", arguments))
                 .atMost(SOON)
                 .pollInterval(Duration.ofMillis(500))

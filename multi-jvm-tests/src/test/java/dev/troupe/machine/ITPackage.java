@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
+import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.OwnCluster;
 import java.io.IOException;
@@ -40,12 +43,12 @@ class ITPackage {
     void machinesWithThePackageRunPods(@TempDir Path dist) throws IOException {
         Path deb = build(dist);
         try (Machines machines = new Machines(MachineSystem.chosen(), MACHINES)) {
-            List<Machine> all = IntStream.rangeClosed(1, MACHINES)
+            List<TestMachine> all = IntStream.rangeClosed(1, MACHINES)
                     .mapToObj(machines::machine)
                     .toList();
             String hosts =
                     all.stream().map(each -> each.address() + " api.test\n").collect(Collectors.joining());
-            for (Machine machine : all) {
+            for (TestMachine machine : all) {
                 Files.copy(deb, machine.file(PACKAGE));
                 Files.writeString(machine.file("/etc/hosts"), "127.0.0.1 localhost\n" + hosts);
                 Files.writeString(machine.file("/etc/host.conf"), "multi on\n");
@@ -65,13 +68,13 @@ class ITPackage {
         }
     }
 
-    private static void growsAndSurvivesTheLossOfTheFirst(List<Machine> all) throws IOException {
-        Machine first = all.getFirst();
+    private static void growsAndSurvivesTheLossOfTheFirst(List<TestMachine> all) throws IOException {
+        TestMachine first = all.getFirst();
         String join = first.run("troupe", "token", "create", "--control-plane", "--print-join-command")
                 .strip();
         assertThat(join(all.get(1), join)).contains("adds no safety yet");
         join(all.get(2), join);
-        Machine second = all.get(1);
+        TestMachine second = all.get(1);
         awaitStatus(second, "survives the loss of 1 control node");
 
         first.cutPower();
@@ -84,7 +87,7 @@ class ITPackage {
         awaitStatus(second, "survives the loss of 1 control node");
     }
 
-    private static void namesItsLicences(Machine machine) throws IOException {
+    private static void namesItsLicences(TestMachine machine) throws IOException {
         Path legal = machine.file("/usr/lib/troupe/legal");
         assertThat(machine.run("dpkg-deb", "--contents", PACKAGE)).contains("/usr/share/doc/troupe/copyright");
         assertThat(Files.readString(legal.resolve("copyright")))
@@ -98,7 +101,7 @@ class ITPackage {
                 .containsAll(machine.run("ls", "/usr/lib/troupe/lib").lines().toList());
     }
 
-    private static void startsAlone(Machine machine) throws IOException {
+    private static void startsAlone(TestMachine machine) throws IOException {
         assertThat(machine.run("dpkg-deb", "--contents", PACKAGE)).contains("/usr/share/doc/troupe/settings.md");
         machine.run(
                 "troupe",
@@ -124,13 +127,13 @@ class ITPackage {
                 .doesNotContain("troupe-member-");
     }
 
-    private static String join(Machine machine, String command) {
+    private static String join(TestMachine machine, String command) {
         String said = machine.run("sh", "-c", command + " --apiserver-advertise-address=" + machine.address());
         machine.run("systemctl", "enable", "--now", "troupe");
         return said;
     }
 
-    private static void awaitStatus(Machine machine, String text) {
+    private static void awaitStatus(TestMachine machine, String text) {
         await(text)
                 .atMost(SOON)
                 .pollInterval(Duration.ofSeconds(1))

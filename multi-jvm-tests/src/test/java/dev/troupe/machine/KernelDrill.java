@@ -3,6 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,12 +21,12 @@ final class KernelDrill {
     private static final String MANIFESTS = "src/test/resources/kernel/";
 
     private final VirtualMachine vm;
-    private final Machine peer;
+    private final TestMachine peer;
     private final Path kubectl;
     private final Path kubeconfig;
 
     /** Both machines have the package and the image in {@code /srv}. The drill writes the kubeconfig. */
-    KernelDrill(VirtualMachine vm, Machine peer, Path kubectl, Path kubeconfig) {
+    KernelDrill(VirtualMachine vm, TestMachine peer, Path kubectl, Path kubeconfig) {
         this.vm = vm;
         this.peer = peer;
         this.kubectl = kubectl;

@@ -1,5 +1,8 @@
 package dev.troupe.machine;
 
+import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Installs the package in a virtual machine with Debian 13 as docs/start/install.md says, and checks what machines in containers cannot
  * show: AppArmor, cgroup v2, udev, systemd-resolved, ufw, the kernel's WireGuard, an old processor and a disk that loses power.
- * The second node is a {@link Machine}. Not one of the usual tests: CONTRIBUTING.md says how to run it.
+ * The second node is a {@link TestMachine}. Not one of the usual tests: CONTRIBUTING.md says how to run it.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 class RealKernel {
@@ -28,7 +31,7 @@ class RealKernel {
         Path files = filesToInstall();
         try (Machines machines = new Machines(MachineSystem.chosen(), 1);
                 VirtualMachine vm = new VirtualMachine(machines.lan(), folder, files)) {
-            Machine peer = machines.machine(1);
+            TestMachine peer = machines.machine(1);
             for (String name : List.of("troupe.deb", "servers.tar")) {
                 Files.copy(files.resolve(name), peer.file("/srv/" + name));
             }

@@ -1,5 +1,6 @@
 package dev.troupe.machine;
 
+import dev.troupe.consistency.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,9 @@ final class ShutdownWitnesses {
                "command": ["sh", "-c", "trap 'echo WHO signal >>/log/events; sleep SECONDS; echo WHO end >>/log/events; exit' TERM; echo started >>/scratch/starts; cat /scratch/starts; sleep 3600 & wait"]}]}
             """;
 
-    private final Machine machine;
+    private final TestMachine machine;
 
-    ShutdownWitnesses(Machine machine) {
+    ShutdownWitnesses(TestMachine machine) {
         this.machine = machine;
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.Runbook;
 import java.io.IOException;
@@ -25,12 +26,12 @@ final class UpgradeDrill {
             dpkg-deb --build broken broken.deb
             """;
 
-    private final List<Machine> all;
-    private final Machine first;
+    private final List<TestMachine> all;
+    private final TestMachine first;
     private final String kubeconfig;
 
     /** @param all the first runs the pod {@code on-m1}, and has its package in {@code /srv/troupe.deb} */
-    UpgradeDrill(List<Machine> all, String kubeconfig) {
+    UpgradeDrill(List<TestMachine> all, String kubeconfig) {
         this.all = all;
         this.first = all.getFirst();
         this.kubeconfig = kubeconfig;
@@ -38,25 +39,25 @@ final class UpgradeDrill {
 
     void upgradesSurvivesABrokenPackageAndGoesBack() throws IOException {
         String pod = podState();
-        for (Machine machine : all) {
+        for (TestMachine machine : all) {
             Files.writeString(machine.file(LICENSE), OLD);
         }
 
         Runbook upgrade = runbook("Upgrade all nodes").with(EXAMPLE, "troupe.deb");
-        assertThat(upgrade.follow(first.shell())).contains("installing and restarting", "): ready");
+        assertThat(upgrade.follow(first::shell)).contains("installing and restarting", "): ready");
         assertThat(all).allSatisfy(each -> assertThat(each.run("cat", LICENSE)).contains("Apache"));
-        assertThat(upgrade.follow(first.shell()))
+        assertThat(upgrade.follow(first::shell))
                 .contains("has this package already")
                 .doesNotContain("restarting");
 
         first.run("sh", "-ec", MAKE_BROKEN);
-        Subprocess.Result failed = upgrade.with("troupe.deb", "broken.deb").attempt(first.shell());
+        Subprocess.Result failed = upgrade.with("troupe.deb", "broken.deb").attempt(first::shell);
         assertThat(failed.exitCode()).as(failed.said()).isOne();
         assertThat(failed.said()).contains("a part is missing", "has gone back to its program before");
-        assertThat(runbook("A package does not start").attempt(first.shell()).said())
+        assertThat(runbook("A package does not start").attempt(first::shell).said())
                 .contains("m1        ready");
 
-        assertThat(runbook("Go back").with(EXAMPLE, "troupe.deb").follow(first.shell()))
+        assertThat(runbook("Go back").with(EXAMPLE, "troupe.deb").follow(first::shell))
                 .contains("none of these nodes has the package any more");
         assertThat(all).allSatisfy(each -> assertThat(each.run("cat", LICENSE)).isEqualTo(OLD));
         assertThat(ITMachines.awaitOk(first, kubeconfig, "exec", "on-m1", "--", "hostname"))

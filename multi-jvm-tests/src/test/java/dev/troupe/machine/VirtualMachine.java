@@ -3,6 +3,8 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistency.machine.Machines;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Subprocess;

@@ -1,7 +1,4 @@
-/**
- * Machines for tests: a Debian with systemd as process 1 and its own network, which starts in a second and can have
- * power failures. It only shares the kernel of this host.
- */
+/** Tests on machines that have systemd and their own network, and can have power failures. */
 @NullMarked
 package dev.troupe.machine;
 

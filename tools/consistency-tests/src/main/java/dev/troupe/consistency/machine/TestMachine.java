@@ -1,14 +1,10 @@
-package dev.troupe.machine;
-
-import static org.awaitility.Awaitility.await;
+package dev.troupe.consistency.machine;
 
 import dev.troupe.consistency.fault.TestLogs;
 import dev.troupe.consistency.fault.TornWrite;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;
-import dev.troupe.multijvm.Runbook;
-import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,38 +13,56 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** One machine. Its disk survives a power failure. */
-final class Machine implements AutoCloseable {
+public final class TestMachine implements AutoCloseable {
     /** The path of this checkout, with a build. */
-    static final String TROUPE = "/opt/troupe/troupe";
+    public static final String TROUPE = "/opt/troupe/troupe";
 
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    /** All machines can write to this directory, as to a network share. */
+    public static final String SHARED = "/mnt/shared";
+
+    private static final Duration BOOT = Duration.ofMinutes(3);
     private static final Duration COMMAND = Duration.ofMinutes(4);
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     /** On its own file system. */
     private static final String DATA = "/var/lib/troupe";
 
+    /** Loop devices belong to the host's kernel, so they outlive a machine. A device may hold the files of others. */
+    private static final String DETACH_LOOP_DEVICES = """
+            for device in $(find "$1" -xdev -type f -size +1M -exec losetup -nO NAME -j {} ';'); do
+              inner=$(losetup -nO NAME,BACK-MAJ:MIN | awk -v on="7:${device#/dev/loop}" '$2 == on {print $1}')
+              losetup --detach $inner "$device" || ! losetup "$device"
+            done
+            """;
+
     private final String name;
     private final String address;
     private final String namespace;
     private final Path disk;
-    private @Nullable Process container;
+    private @Nullable ProcessHandle container;
 
-    /** @param namespace of its network, which must exist */
-    Machine(MachineSystem system, String name, String address, String namespace, Path disk) throws IOException {
+    /** Creates a machine, or adopts the one that has this disk. Its network namespace must exist when it starts. */
+    TestMachine(MachineSystem system, String name, String address, String namespace, Path disk) throws IOException {
         this.name = name;
         this.address = address;
         this.namespace = namespace;
         this.disk = disk;
+        if (Files.exists(disk.resolve("pid"))) {
+            container = ProcessHandle.of(Long.parseLong(Files.readString(disk.resolve("pid"))))
+                    .filter(process -> process.info().commandLine().orElse("").contains(disk.toString()))
+                    .orElse(null);
+            return;
+        }
         for (String folder : List.of("upper", "work", "root", "troupe")) {
             Files.createDirectories(disk.resolve(folder));
         }
         String layers = "lowerdir=" + system.files() + ",upperdir=" + disk.resolve("upper") + ",workdir="
                 + disk.resolve("work");
-        HostProgram.run(
+        Machines.onHost(
                 "mount", "-t", "overlay", "overlay", "-o", layers, file("/").toString());
         settle();
     }
@@ -57,7 +71,7 @@ final class Machine implements AutoCloseable {
     private void settle() throws IOException {
         Files.writeString(file("/etc/hostname"), name + "\n");
         // The host's services must not run on a test machine.
-        HostProgram.run("sh", "-c", "rm -rf " + file("/etc/systemd/system") + "/*.wants");
+        Machines.onHost("sh", "-c", "rm -rf " + file("/etc/systemd/system") + "/*.wants");
         Files.writeString(file("/etc/fstab"), "");
         Files.createDirectories(file("/etc/sysctl.d"));
         Files.writeString(file("/etc/sysctl.d/90-troupe.conf"), """
@@ -66,23 +80,31 @@ final class Machine implements AutoCloseable {
                 """);
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    String address() {
+    public String address() {
         return address;
     }
 
+    public boolean hasPower() {
+        return init().isPresent();
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
     /** A file of the machine, as this host sees it. */
-    Path file(String path) {
+    public Path file(String path) {
         return path.startsWith(DATA)
                 ? disk.resolve("troupe" + path.substring(DATA.length()))
                 : disk.resolve("root" + path);
     }
 
     /** Turns it on; returns when systemd has started everything. */
-    void start() throws IOException {
+    public void start() throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "setsid",
                 "systemd-nspawn",
@@ -97,6 +119,7 @@ final class Machine implements AutoCloseable {
                 "--system-call-filter=add_key keyctl bpf",
                 // overlayfs does not accept another overlayfs as its upper layer.
                 "--bind=" + disk.resolve("troupe") + ":" + DATA,
+                "--bind=" + Files.createDirectories(disk.resolveSibling("shared")) + ":" + SHARED,
                 "--bind=/dev/net/tun",
                 "--bind=/dev/fuse",
                 "--bind=/dev/kmsg",
@@ -114,19 +137,20 @@ final class Machine implements AutoCloseable {
                         disk.resolve("console.log").toFile()));
         builder.environment().put("SYSTEMD_NSPAWN_API_VFS_WRITABLE", "1");
         builder.environment().put("SYSTEMD_NSPAWN_LOCK", "0");
-        container = builder.start();
+        container = builder.start().toHandle();
+        Files.writeString(disk.resolve("pid"), Long.toString(container.pid()));
         awaitBoot();
     }
 
     private void awaitBoot() {
-        await(name + " has started")
-                .atMost(BOOT)
-                .pollInterval(Duration.ofMillis(100))
-                .until(() -> init().isPresent()
-                        && List.of("running", "degraded")
-                                .contains(attempt("systemctl", "is-system-running")
-                                        .output()
-                                        .strip()));
+        long deadline = System.nanoTime() + BOOT.toNanos();
+        while (init().isEmpty()
+                || !attempt("systemctl", "is-system-running").output().matches("(running|degraded)\n")) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException(name + " has not started within " + BOOT.toSeconds() + " s");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
         // systemd-nspawn mounts control groups read-only, but a node creates some.
         run(
                 "sh",
@@ -138,22 +162,27 @@ final class Machine implements AutoCloseable {
     /** Its process 1. */
     private Optional<ProcessHandle> init() {
         return Optional.ofNullable(container).stream()
-                .flatMap(Process::children)
+                .flatMap(ProcessHandle::children)
                 .findFirst();
     }
 
     /** Runs a command as root, which must succeed; returns its output. */
-    String run(String... command) {
+    public String run(String... command) {
         Subprocess.Result result = attempt(command);
         if (!result.ok()) {
-            throw new AssertionError(name + ": " + String.join(" ", command) + " failed with exit code "
+            throw new IllegalStateException(name + ": " + String.join(" ", command) + " failed with exit code "
                     + result.exitCode() + ": " + result.said());
         }
         return result.output();
     }
 
     /** Runs a command as root, which may fail. */
-    Subprocess.Result attempt(String... command) {
+    public Subprocess.Result attempt(String... command) {
+        return attempt(COMMAND, command);
+    }
+
+    /** As {@link #attempt(String...)}, with another time limit. */
+    public Subprocess.Result attempt(Duration limit, String... command) {
         long process = init().orElseThrow(() -> new IllegalStateException(name + " has no power"))
                 .pid();
         List<String> line = new ArrayList<>(List.of(
@@ -168,24 +197,24 @@ final class Machine implements AutoCloseable {
                 "TROUPE_BUILD=no"));
         line.addAll(List.of(command));
         try {
-            return Subprocess.run(line, "", COMMAND);
+            return Subprocess.run(line, "", limit);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Root's shell in {@code /srv}, with the programs that the machine has. */
-    Runbook.Shell shell() {
-        return script -> attempt("sh", "-ec", "cd /srv\n" + script);
+    /** Runs a script as root in {@code /srv}, with the programs that the machine has. */
+    public Subprocess.Result shell(String script) {
+        return attempt("sh", "-ec", "cd /srv\n" + script);
     }
 
     /** As {@link #shell}, where {@code troupe} is that of the checkout. */
-    Runbook.Shell shellWithCheckout() {
-        return script -> shell().run("troupe() { " + TROUPE + " \"$@\"; }\n" + script);
+    public Subprocess.Result shellWithCheckout(String script) {
+        return shell("troupe() { " + TROUPE + " \"$@\"; }\n" + script);
     }
 
     /** Runs this host's kubectl in the machine's network. */
-    Subprocess.Result kubectl(String kubeconfig, String... arguments) {
+    public Subprocess.Result kubectl(String kubeconfig, String... arguments) {
         try {
             List<String> line = new ArrayList<>(List.of(
                     "nsenter",
@@ -203,28 +232,29 @@ final class Machine implements AutoCloseable {
     }
 
     /** Shuts down in order; returns when it is off. */
-    void powerOff() {
-        Process before = container;
+    public void powerOff() {
+        ProcessHandle before = container;
         attempt("systemctl", "poweroff");
-        if (before != null && !ProcessExit.await(before.toHandle(), COMMAND)) {
-            throw new AssertionError(name + " does not shut down");
+        if (before != null && !ProcessExit.await(before, COMMAND)) {
+            throw new IllegalStateException(name + " does not shut down");
         }
-        container = null;
+        endProcesses();
     }
 
     /** Ends all of its processes at once, without notice, and in the middle of a write to the replicated log. */
-    void cutPower() {
+    public void cutPower() {
         endProcesses();
         TornWrite.in(file(DATA + "/node/database"));
     }
 
     private void endProcesses() {
         init().ifPresent(ProcessHandle::destroyForcibly);
-        Process before = container;
+        ProcessHandle before = container;
         if (before != null) {
-            ProcessExit.await(before.toHandle(), BOOT);
+            ProcessExit.await(before, BOOT);
         }
         container = null;
+        Machines.onHost("sh", "-ec", DETACH_LOOP_DEVICES, "sh", file(DATA).toString());
     }
 
     /** Deletes its disk too. */
@@ -232,6 +262,6 @@ final class Machine implements AutoCloseable {
     public void close() {
         endProcesses();
         TestLogs.keep(name, file("/var/log/journal"));
-        HostProgram.run("umount", "--lazy", file("/").toString());
+        Machines.onHost("umount", "--lazy", file("/").toString());
     }
 }

@@ -1,6 +1,5 @@
-package dev.troupe.machine;
+package dev.troupe.consistency.machine;
 
-import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +15,9 @@ import java.util.regex.Pattern;
  *     packages of the suite sid: {@code trixie+containerd+runc}
  * @param files the root folder, which machines only read
  */
-record MachineSystem(String name, Path files) {
+public record MachineSystem(String name, Path files) {
     /** Root boots these files, so nobody else may write to them. */
-    static final Path MADE = Path.of("/var/cache/troupe/machines");
+    public static final Path MADE = Path.of("/var/cache/troupe/machines");
 
     private static final Path KEYS = Path.of("/usr/share/keyrings/debian-archive-keyring.gpg");
     private static final String PACKAGES =
@@ -28,7 +27,7 @@ record MachineSystem(String name, Path files) {
     /**
      * The one that {@code -Dtroupe.machines.system} selects. Creates it from Debian's packages if necessary: minutes.
      */
-    static MachineSystem chosen() throws IOException {
+    public static MachineSystem chosen() throws IOException {
         String name = System.getProperty("troupe.machines.system", "host");
         return name.equals("host") ? new MachineSystem(name, Path.of("/")) : debian(name);
     }
@@ -38,9 +37,9 @@ record MachineSystem(String name, Path files) {
         Path files = MADE.resolve(name);
         Path done = MADE.resolve(name + ".made");
         if (!Files.exists(done)) {
-            HostProgram.run("rm", "-rf", files.toString());
+            Machines.onHost("rm", "-rf", files.toString());
             Files.createDirectories(files);
-            HostProgram.run(
+            Machines.onHost(
                     "debootstrap",
                     "--variant=minbase",
                     "--include=" + PACKAGES,
@@ -64,7 +63,7 @@ record MachineSystem(String name, Path files) {
                 state.resolve("sources.list"), "deb [signed-by=" + KEYS + "] " + mirror() + " sid main\n");
         String apt = "apt-get -qq -o APT::Sandbox::User=root -o Dir::Etc::SourceList=" + sources
                 + " -o Dir::Etc::SourceParts=/dev/null -o Dir::State::Lists=" + state.resolve("lists");
-        HostProgram.run(
+        Machines.onHost(
                 "sh",
                 "-ec",
                 "cd " + state + "; rm -f *.deb; " + apt + " update; " + apt + " download " + String.join(" ", packages)
@@ -72,7 +71,7 @@ record MachineSystem(String name, Path files) {
     }
 
     /** The source of this host's packages. */
-    static String mirror() throws IOException {
+    public static String mirror() throws IOException {
         Path sources = Path.of("/etc/apt/sources.list.d/debian.sources");
         Matcher found =
                 Pattern.compile("(?m)^URIs:\\s*(\\S+)").matcher(Files.exists(sources) ? Files.readString(sources) : "");
