@@ -30,6 +30,13 @@ recommended_programs='modprobe kmod kmod
 mkfs.ext4 e2fsprogs e2fsprogs
 mkfs.xfs xfsprogs xfsprogs'
 image_programs='busybox busybox-static busybox'
+operations_programs="$image_programs
+$recommended_programs
+systemd-nspawn systemd-container systemd-container
+websocketd websocketd websocketd
+pg_ctlcluster postgresql postgresql-server
+openssl openssl openssl
+restic restic restic"
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor
 jq jq jq
 unzip unzip unzip
@@ -149,14 +156,17 @@ $wireguard_programs"
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'
+  [ "${1:-}" != operations ] || require "$operations_programs" install_without_services
   build tools/benchmarks
-  train
+  [ "${1:-}" = operations ] || train # a package has its own cache
   exec_benchmark "$@"
 }
 
 exec_benchmark() {
   prepare dev.troupe.benchmarks.Main ":$program/consistency-tests:$program/benchmarks"
   [ "${1:-}" != flow-control ] || java=("${java[@]/TieredStopAtLevel=1/TieredStopAtLevel=4}") # it measures code in this JVM
+  # It builds an image in memory, whose PostgreSQL knows only one time zone.
+  [ "${1:-}" != operations ] || { java=("${java[@]/-Xmx256m/-Xmx1g}") && export TZ=UTC; }
   exec "${java[@]}" "$@"
 }
 

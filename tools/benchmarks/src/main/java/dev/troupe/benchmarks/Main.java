@@ -2,6 +2,7 @@ package dev.troupe.benchmarks;
 
 import dev.troupe.api.Failures;
 import dev.troupe.apiserver.flowcontrol.FlowControlBenchmark;
+import dev.troupe.benchmarks.operations.OperationsBenchmark;
 import dev.troupe.node.archive.LogSearchBenchmark;
 import dev.troupe.node.usage.UsageBenchmark;
 import java.util.concurrent.CountDownLatch;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
             CausesBenchmark.class,
             CompactionBenchmark.class,
             SoakBenchmark.class,
+            OperationsBenchmark.class,
             ChaosBenchmark.class,
             OverlayBenchmark.class,
             EncryptionBenchmark.class,

@@ -37,7 +37,7 @@ public final class NetworkNamespace {
         CompletableFuture<T> result = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("namespace-" + pid).start(() -> {
             try {
-                enter(pid);
+                enter("/proc/" + pid + "/ns/net");
                 result.complete(work.call());
             } catch (Exception e) {
                 result.completeExceptionally(e);
@@ -46,17 +46,18 @@ public final class NetworkNamespace {
         return result.get();
     }
 
-    private static void enter(long pid) throws IOException {
+    /** Moves this thread, and the threads that it starts from now on, to the namespace of a file. */
+    public static void enter(String file) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment path = arena.allocateFrom("/proc/" + pid + "/ns/net");
+            MemorySegment path = arena.allocateFrom(file);
             int descriptor = (int) OPEN.invokeExact(path, O_RDONLY);
             if (descriptor < 0) {
-                throw new IOException("cannot open the network namespace of process " + pid);
+                throw new IOException("cannot open the network namespace " + file);
             }
             int moved = (int) SETNS.invokeExact(descriptor, CLONE_NEWNET);
             int ignored = (int) CLOSE.invokeExact(descriptor);
             if (moved != 0) {
-                throw new IOException("cannot enter the network namespace of process " + pid);
+                throw new IOException("cannot enter the network namespace " + file);
             }
         } catch (IOException e) {
             throw e;

@@ -1,0 +1,99 @@
+package dev.troupe.benchmarks.operations;
+
+import dev.troupe.api.Failures;
+import java.io.PrintStream;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The client of the database. It remembers its acknowledged commits, to look for them later. */
+final class CommitRecorder {
+    static final String ADDRESS = "192.168.133.210";
+
+    private static final String URL = "jdbc:postgresql://" + ADDRESS
+            + "/postgres?user=postgres&sslmode=disable&connectTimeout=2&tcpKeepAlive=true";
+
+    /** Eight rows fill a page. */
+    private static final double ROWS_PER_GB = 1e9 / 1024;
+
+    private final long rows;
+    private final Set<Long> acknowledged = ConcurrentHashMap.newKeySet();
+    private final AtomicLong longestNanos = new AtomicLong();
+    private @Nullable Connection connection;
+
+    /** Fills the database, unless an earlier run has done so. */
+    CommitRecorder(double gigabytes) throws SQLException {
+        try (Connection filling = DriverManager.getConnection(URL);
+                Statement sql = filling.createStatement()) {
+            sql.execute("""
+                    create table if not exists commits (id bigint);
+                    create table if not exists items as
+                      select id, repeat(md5(id::text), 30) as content from generate_series(0, %s) id;
+                    create unique index if not exists items_id on items (id)
+                    """.formatted(Math.round(gigabytes * ROWS_PER_GB)));
+            // Otherwise PostgreSQL would do this work during the first steps.
+            sql.execute("vacuum analyze");
+            sql.execute("checkpoint");
+            try (ResultSet count = sql.executeQuery("select max(id) + 1 from items")) {
+                count.next();
+                rows = count.getLong(1);
+            }
+        }
+    }
+
+    static boolean isReachable(PrintStream log) {
+        try (Connection _ = DriverManager.getConnection(URL)) {
+            return true;
+        } catch (SQLException e) {
+            log.println(Instant.now() + " waiting for the database: " + Failures.text(e));
+            return false;
+        }
+    }
+
+    /** Each commit also rewrites a random row, so that changes are scattered over the volume. */
+    void commit() throws SQLException {
+        Connection used = connection == null ? DriverManager.getConnection(URL) : connection;
+        connection = used;
+        long id = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+        long began = System.nanoTime();
+        try (Statement sql = used.createStatement()) {
+            sql.execute("with changed as (update items set content = reverse(content) where id = " + id % rows
+                    + ") insert into commits values (" + id + ")");
+            longestNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
+            acknowledged.add(id);
+        } catch (SQLException e) {
+            connection = null;
+            used.close();
+            throw e;
+        }
+    }
+
+    /** The duration of the slowest acknowledged commit since the last call. */
+    long takeLongestMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(longestNanos.getAndSet(0));
+    }
+
+    /** Counts the acknowledged commits that the database lacks, each only once. */
+    int takeLost() throws SQLException {
+        Set<Long> missing = new HashSet<>(acknowledged);
+        try (Connection reading = DriverManager.getConnection(URL);
+                Statement sql = reading.createStatement();
+                ResultSet found = sql.executeQuery("select id from commits")) {
+            while (found.next()) {
+                missing.remove(found.getLong(1));
+            }
+        }
+        acknowledged.removeAll(missing);
+        return missing.size();
+    }
+}
