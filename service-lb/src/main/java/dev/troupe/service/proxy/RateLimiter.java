@@ -2,20 +2,21 @@ package dev.troupe.service.proxy;
 
 import dev.troupe.routes.RateLimit;
 import dev.troupe.routes.RouteName;
+import dev.troupe.service.ingress.plan.FairCache;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** Counts the requests of each client to each route that has a {@link RateLimit}. */
 final class RateLimiter {
-    /** Beyond this, the client that has been away longest is forgotten. */
-    private static final int MOST_CLIENTS = 1 << 16;
+    private static final int CLIENT_BYTES = 160;
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
-    private final LinkedHashMap<Client, Due> due = new LinkedHashMap<>();
+    private final FairCache<String, Due> due =
+            new FairCache<>(Runtime.getRuntime().maxMemory() / 32, _ -> CLIENT_BYTES);
     private final Map<Client, Integer> running = new HashMap<>();
 
     record Client(RouteName route, String address) {}
@@ -25,7 +26,7 @@ final class RateLimiter {
 
     /** Counts a request if it may pass. If the limit has {@code concurrent}, {@link #release} must follow. */
     synchronized boolean admit(Client client, RateLimit limit, long nowNanos) {
-        Due before = due.getOrDefault(client, new Due(nowNanos, nowNanos));
+        Due before = Objects.requireNonNullElse(due.get(client.route(), client.address()), new Due(nowNanos, nowNanos));
         long bySecond = Math.max(0, before.bySecondNanos() - nowNanos);
         long byMinute = Math.max(0, before.byMinuteNanos() - nowNanos);
         boolean admitted = bySecond <= limit.burst() * SECOND
@@ -34,10 +35,7 @@ final class RateLimiter {
         Due after = new Due(
                 nowNanos + (limit.perSecond() == 0 ? 0 : bySecond + SECOND / limit.perSecond()),
                 nowNanos + (limit.perMinute() == 0 ? 0 : byMinute + MINUTE / limit.perMinute()));
-        due.putLast(client, admitted ? after : before);
-        if (due.size() > MOST_CLIENTS) {
-            due.pollFirstEntry();
-        }
+        due.put(client.route(), client.address(), admitted ? after : before);
         if (admitted && limit.concurrent() > 0) {
             running.merge(client, 1, Integer::sum);
         }

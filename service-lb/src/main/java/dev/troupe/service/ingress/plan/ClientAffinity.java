@@ -4,7 +4,6 @@ import dev.troupe.httpproxy.Backend;
 import dev.troupe.routes.ServiceBackendRef;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +13,10 @@ import org.jspecify.annotations.Nullable;
  * keeps this pod when others are added, for as long as it returns in time.
  */
 public final class ClientAffinity {
-    /** Beyond this, the client that has been away longest is forgotten. */
-    private static final int MOST_CLIENTS = 1 << 16;
+    private static final int CLIENT_BYTES = 160;
 
-    private final LinkedHashMap<Client, Stay> stays = new LinkedHashMap<>();
-
-    private record Client(ServiceBackendRef target, String address) {}
+    private final FairCache<String, Stay> stays =
+            new FairCache<>(Runtime.getRuntime().maxMemory() / 32, _ -> CLIENT_BYTES);
 
     private record Stay(Backend pod, long untilNanos) {}
 
@@ -30,27 +27,17 @@ public final class ClientAffinity {
      */
     public List<Backend> choose(
             ServiceBackendRef target, ServiceTarget.Pods pods, String address, long nowNanos, int most) {
-        Client client = new Client(target, address);
         List<Backend> all = pods.all();
-        Backend former = former(client, nowNanos);
-        int first = former == null ? -1 : all.indexOf(former);
+        Stay stay = stays.get(target, address);
+        int first = stay == null || nowNanos - stay.untilNanos() > 0 ? -1 : all.indexOf(stay.pod());
         if (first < 0) {
             first = byHash(address, all);
         }
-        remember(client, new Stay(all.get(first), nowNanos + pods.affinity().toNanos()));
+        stays.put(
+                target,
+                address,
+                new Stay(all.get(first), nowNanos + pods.affinity().toNanos()));
         return BackendTable.choose(all, first, most);
-    }
-
-    private synchronized @Nullable Backend former(Client client, long nowNanos) {
-        Stay stay = stays.get(client);
-        return stay == null || nowNanos - stay.untilNanos() > 0 ? null : stay.pod();
-    }
-
-    private synchronized void remember(Client client, Stay stay) {
-        stays.putLast(client, stay);
-        if (stays.size() > MOST_CLIENTS) {
-            stays.pollFirstEntry();
-        }
     }
 
     /** The index of the pod for a key. Rendezvous hashing: when a pod goes, only its own keys move. */
