@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 /** The copies of requests that one event loop sends. A slow mirror never delays a client, and holds little memory. */
 final class Mirrors {
     private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
-    private static final long MOST_BYTES = 16 * 1024 * 1024;
-    /** What a request counts without its body. */
+    private static final long MOST_BYTES =
+            Math.min(16 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 32);
+    /** What a request counts without its head and body. */
     private static final long REQUEST_BYTES = 32 * 1024;
 
     private static final long TIMEOUT_SECONDS = 10;
@@ -23,7 +24,10 @@ final class Mirrors {
     private long bytes;
 
     void send(HttpClientAgent client, Backend backend, ProxyRequest passage, Buffer body) {
-        long cost = REQUEST_BYTES + body.length();
+        long cost = REQUEST_BYTES
+                + body.length()
+                + RequestAccount.headBytes(
+                        passage.headers().size(), passage.uri().length() + RequestAccount.length(passage.headers()));
         if (bytes + cost > MOST_BYTES) {
             LOG.debug("too many copies wait; none is sent to {}", backend.authority());
             return;

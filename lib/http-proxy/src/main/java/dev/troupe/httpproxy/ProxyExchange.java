@@ -35,6 +35,9 @@ final class ProxyExchange {
     private final ProxyRequest passage;
     private final boolean upgrade;
 
+    /** Null in a proxy without a memory budget. */
+    private final @Nullable RequestAccount account;
+
     private final long begunNanos = System.nanoTime();
 
     private int attempt;
@@ -59,6 +62,7 @@ final class ProxyExchange {
         this.settings = settings;
         this.front = front;
         this.passage = passage;
+        this.account = RequestAccount.of(front);
         this.upgrade = ReverseProxy.asksForUpgrade(front)
                 && !passage.backends().getFirst().protocol().isHttp2();
     }
@@ -74,8 +78,7 @@ final class ProxyExchange {
         next = (next + 1) % passage.backends().size();
         attempt++;
         passage.tried().accept(backend);
-        relay.client(backend)
-                .request(relay.options(backend, passage.method(), passage.uri()))
+        relay.connect(front, backend, relay.options(backend, passage.method(), "/"))
                 .onComplete(connected -> {
                     if (over) {
                         if (connected.succeeded()) {
@@ -112,7 +115,10 @@ final class ProxyExchange {
     }
 
     private void send(HttpClientRequest request, Backend backend) {
-        back = request;
+        back = request.setURI(passage.uri());
+        if (account != null) {
+            account.forwardedAs(request);
+        }
         request.exceptionHandler(failure -> LOG.debug("a request to {} failed", backend.authority(), failure));
         request.headers().addAll(passage.headers());
         if (request.version() == HttpVersion.HTTP_2) {
@@ -197,12 +203,14 @@ final class ProxyExchange {
         if (!measured && !request.isChunked()) {
             request.setChunked(true); // HTTP/2 does not announce a body.
         }
-        request.write(chunk);
-        if (request.writeQueueFull()) {
+        MeteredBody body = account == null ? null : account.upload;
+        if (MeteredBody.write(body, request, chunk)) {
             front.pause();
-            request.drainHandler(drained -> {
+            MeteredBody.whenDrained(body, request, drained -> {
                 lastActivityNanos = System.nanoTime();
-                front.resume();
+                if (!bodyEnded) {
+                    front.resume();
+                }
             });
         }
     }
@@ -251,6 +259,7 @@ final class ProxyExchange {
             HttpClientRequest request, HttpClientResponse answer, HttpServerResponse out, @Nullable BodyChange change) {
         Backpressure incoming = Backpressure.of(request, answer);
         valve = incoming;
+        MeteredBody body = account == null ? null : account.download;
         answer.handler(chunk -> {
             if (over) {
                 return;
@@ -260,18 +269,18 @@ final class ProxyExchange {
                 finish(request, false);
                 return;
             }
-            out.write(changed);
-            if (out.writeQueueFull() && timer == NONE) {
+            if (MeteredBody.write(body, out, changed) && timer == NONE) {
                 incoming.close();
                 timer = context.owner().setTimer(settings.answerTimeout().toMillis(), fired -> finish(request, false));
-                out.drainHandler(drained -> {
-                    stopTimer();
-                    incoming.open();
-                });
+                MeteredBody.whenDrained(body, out, drained -> letThrough());
             }
         });
         answer.exceptionHandler(failure -> finish(request, false));
         answer.endHandler(end -> {
+            if (timer != NONE && request.version() != HttpVersion.HTTP_2) {
+                incoming.open(); // The connection serves other clients from now on.
+            }
+            valve = null;
             if (!over) {
                 if (change != null) {
                     out.write(Buffer.buffer(change.end()));

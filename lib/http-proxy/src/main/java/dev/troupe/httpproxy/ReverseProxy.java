@@ -74,6 +74,22 @@ public final class ReverseProxy {
      */
     public ReverseProxy(
             Vertx vertx, ProxySettings settings, Consumer<HttpClientOptions> security, @Nullable String serverName) {
+        this(vertx, settings, security, serverName, false);
+    }
+
+    /** A proxy whose connections to backends are charged to the memory budget; see {@link ConnectionMeter}. */
+    public static ReverseProxy metered(Vertx vertx, ProxySettings settings) {
+        return new ReverseProxy(vertx, settings, options -> {}, null, true);
+    }
+
+    private ReverseProxy(
+            Vertx vertx,
+            ProxySettings settings,
+            Consumer<HttpClientOptions> security,
+            @Nullable String serverName,
+            boolean metered) {
+        Consumer<HttpConnection> meter = metered ? ConnectionMeter::notice : _ -> {};
+        PoolOptions pool = new PoolOptions().setMaxWaitQueueSize(metered ? settings.maxConnections() : -1);
         this.vertx = vertx;
         this.serverName = serverName;
         this.settings = settings;
@@ -81,10 +97,11 @@ public final class ReverseProxy {
         security.accept(http1);
         this.client = vertx.httpClientBuilder()
                 .with(http1)
-                .with(new PoolOptions().setHttp1MaxSize(settings.maxConnections()))
+                .with(new PoolOptions(pool).setHttp1MaxSize(settings.maxConnections()))
                 .withConnectHandler(connection -> {
                     acceptBareLineFeeds(connection);
                     ((ConnectionBase) connection).channel().pipeline().addAfter("codec", null, new RawTargets());
+                    meter.accept(connection);
                     Http1ReadThrottle.install(connection);
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
@@ -94,9 +111,11 @@ public final class ReverseProxy {
                         .setProtocolVersion(HttpVersion.HTTP_2)
                         .setHttp2ClearTextUpgrade(false)
                         .setUseAlpn(true)
-                        .setHttp2ConnectionWindowSize(HTTP2_WINDOW_BYTES))
-                .with(new PoolOptions().setHttp2MaxSize(Math.min(MAX_HTTP2_CONNECTIONS, settings.maxConnections())))
+                        // Stalled streams must not use up the window of the others.
+                        .setHttp2ConnectionWindowSize(metered ? Integer.MAX_VALUE / 2 : HTTP2_WINDOW_BYTES))
+                .with(new PoolOptions(pool).setHttp2MaxSize(Math.min(MAX_HTTP2_CONNECTIONS, settings.maxConnections())))
                 .withConnectHandler(connection -> {
+                    meter.accept(connection);
                     Http2WritabilityWatchdog.watch(connection);
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
@@ -172,21 +191,42 @@ public final class ReverseProxy {
     /** The head of a response. */
     public record Head(int code, MultiMap headers) {}
 
-    /** Sends a request without a body to the first server that answers in time, and discards the body of the response. */
-    public Future<Head> ask(List<Backend> servers, HttpMethod method, String uri, MultiMap headers) {
+    /**
+     * Sends a request without a body to the first server that answers in time, and discards the body of the response.
+     *
+     * @param front the request that needs the answer; its end cancels the question
+     */
+    public Future<Head> ask(
+            HttpServerRequest front, List<Backend> servers, HttpMethod method, String uri, MultiMap headers) {
         Backend first = servers.getFirst();
         long millis = settings.answerTimeout().toMillis();
-        return client(first)
-                .request(options(first, method, uri).setHeaders(headers).setConnectTimeout(millis))
+        return connect(front, first, options(first, method, "/").setConnectTimeout(millis))
+                .map(request -> {
+                    request.setURI(uri).headers().setAll(headers);
+                    if (RequestAccount.of(front) instanceof RequestAccount account) {
+                        account.asks(request);
+                    }
+                    return request;
+                })
                 .compose(request -> request.exceptionHandler(
                                 failure -> LOG.debug("a request to {} failed", first.authority(), failure))
                         .send()
                         .compose(answer -> answer.end().map(new Head(answer.statusCode(), answer.headers())))
                         .timeout(millis, TimeUnit.MILLISECONDS)
                         .onFailure(late -> request.reset()))
-                .recover(failure -> servers.size() == 1 || failure instanceof TimeoutException
+                .recover(failure -> servers.size() == 1
+                                || failure instanceof TimeoutException
+                                || front.response().closed()
                         ? Future.failedFuture(failure)
-                        : ask(servers.subList(1, servers.size()), method, uri, headers));
+                        : ask(front, servers.subList(1, servers.size()), method, uri, headers));
+    }
+
+    /** The pool cannot cancel a wait, and keeps the options until its end. So they should have neither URI nor headers. */
+    Future<HttpClientRequest> connect(HttpServerRequest front, Backend backend, RequestOptions options) {
+        return RequestAccount.during(
+                front,
+                client(backend).request(options),
+                unused -> unused.exceptionHandler(reset -> {}).reset());
     }
 
     /** Sends a copy of a request, and discards the response. Copies are dropped while too many wait; on the event loop. */

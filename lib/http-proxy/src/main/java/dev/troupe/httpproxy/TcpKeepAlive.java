@@ -26,7 +26,7 @@ public final class TcpKeepAlive {
 
     /** @param connection a socket of Vert.x, or a connection of its HTTP server */
     public static void notice(Object connection) {
-        if (connection instanceof ConnectionBase base) {
+        if (connection instanceof ConnectionBase base && base.channel().isOpen()) {
             ChannelConfig config = base.channel().config();
             config.setOption(ChannelOption.SO_KEEPALIVE, true);
             config.setOption(epoll("TCP_KEEPIDLE"), IDLE_SECONDS);

@@ -46,12 +46,18 @@ final class UpgradedConnection {
         });
     }
 
-    private static void join(NetSocket client, NetSocket backend) {
+    private void join(NetSocket client, NetSocket backend) {
         client.exceptionHandler(failure -> LOG.debug("the client of an upgraded connection has failed", failure));
         backend.exceptionHandler(failure -> LOG.debug("the backend of an upgraded connection has failed", failure));
-        // A pipe pauses its source while the sink is full, and closes the sink after it has forwarded everything.
-        client.pipeTo(backend);
-        backend.pipeTo(client);
+        if (RequestAccount.of(front) instanceof RequestAccount account) {
+            account.upgraded = true;
+            account.upload.pipe(client, backend);
+            account.download.pipe(backend, client);
+        } else {
+            // A pipe pauses its source while the sink is full, and closes the sink after it has forwarded everything.
+            client.pipeTo(backend);
+            backend.pipeTo(client);
+        }
         client.closeHandler(gone -> backend.close());
         TcpKeepAlive.notice(client);
     }

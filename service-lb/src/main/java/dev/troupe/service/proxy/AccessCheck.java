@@ -2,6 +2,7 @@ package dev.troupe.service.proxy;
 
 import dev.troupe.api.Failures;
 import dev.troupe.httpproxy.Backend;
+import dev.troupe.httpproxy.RequestAccount;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.routes.Access;
 import dev.troupe.routes.ServiceBackendRef;
@@ -79,7 +80,9 @@ final class AccessCheck {
             return external == null ? PASS : ask(external);
         }
         String sent = incoming.request.getHeader(HttpHeaders.AUTHORIZATION);
-        return Future.fromCompletionStage(engine.passwords.refusal(basic, sent), Vertx.currentContext())
+        Future<Optional<Reply>> check = Future.fromCompletionStage(
+                engine.passwords.refusal(basic, sent, incoming.client.address()), Vertx.currentContext());
+        return RequestAccount.during(incoming.request, check, _ -> {})
                 .compose(refusal -> external != null && refusal.isPresent() == either
                         ? ask(external)
                         : Future.succeededFuture(refusal));
@@ -103,7 +106,7 @@ final class AccessCheck {
                 .set("X-Request-ID", incoming.variable("req_id"));
         String uri = external.target().expand(wanted::variable);
         return servers(external, host, headers)
-                .compose(some -> relay.ask(some, HttpMethod.valueOf(external.method()), uri, headers))
+                .compose(some -> relay.ask(request, some, HttpMethod.valueOf(external.method()), uri, headers))
                 .map(answer -> judge(external, answer))
                 .recover(failure -> {
                     LOG.debug("the authentication service {} does not answer", host, failure);
@@ -156,7 +159,7 @@ final class AccessCheck {
             home.run();
         } else {
             ServiceTarget.External outside = new ServiceTarget.External(host, external.port(), protocol);
-            engine.backends.resolve(outside, chosen::complete, (code, why) -> {
+            engine.backends.resolve(incoming.request, outside, chosen::complete, (code, why) -> {
                 // DNS must lead here. Otherwise anybody could take over an outside service by naming its host in an
                 // Ingress.
                 if (why.endsWith(ExternalAddresses.OF_CLUSTER)

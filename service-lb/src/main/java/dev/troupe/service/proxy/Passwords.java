@@ -3,18 +3,16 @@ package dev.troupe.service.proxy;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.routes.Access;
+import dev.troupe.service.ingress.plan.FairCache;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -22,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Basic authentication. A hash is slow by design, so one thread computes them all, apart from the event loops, and a right password is
- * remembered. Each namespace has few places in that thread's queue, so guesses against it only delay the first request to another.
+ * remembered. Namespaces and their clients take turns in that thread's queue, so a guesser delays others by one hash in each turn.
  */
 final class Passwords {
-    private static final int MOST_WAITING = 8;
-    private static final int MOST_SECRETS = 1024;
-    private static final int MOST_REMEMBERED = 1024;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    private static final int MAX_WAITING = 1024;
+    private static final int ENTRY_BYTES = 160;
     private static final int MOST_HEADER_CHARS = 512;
     private static final String SCHEME = "Basic ";
     private static final int IDLE_SECONDS = 10;
@@ -35,10 +33,15 @@ final class Passwords {
     private static final Reply BUSY = Reply.error(Reply.UNAVAILABLE, "too many passwords wait to be checked");
 
     private final Function<ResourceKey, Optional<StoredObject>> secrets;
-    private final LinkedHashMap<Access.Basic, Users> known = new LinkedHashMap<>();
+    private final FairCache<Source, Users> known = new FairCache<>(
+            HEAP_BYTES / 16,
+            users -> 2L * users.secret().body().length
+                    + (long) ENTRY_BYTES * users.hashes().size());
 
-    /** The hashes in the queue, by namespace. */
-    private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
+    /** The digests of hashes with their right credentials. */
+    private final FairCache<String, Boolean> passed = new FairCache<>(HEAP_BYTES / 128, _ -> ENTRY_BYTES);
+
+    private final FairQueue<Check> waiting = new FairQueue<>(MAX_WAITING);
 
     private final Executor hashing = new ThreadPoolExecutor(
             0,
@@ -48,16 +51,22 @@ final class Passwords {
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("ingress-passwords").daemon().factory());
 
-    /** @param checks by a digest of the credentials: those that wait, and those that have passed */
-    private record Users(
-            StoredObject secret, Map<String, String> hashes, Map<String, CompletableFuture<Optional<Reply>>> checks) {}
+    private record Source(ResourceKey secret, boolean byKey) {}
+
+    private record Users(StoredObject secret, Map<String, String> hashes) {}
+
+    private record Check(Supplier<Optional<Reply>> work, CompletableFuture<Optional<Reply>> result, long begunNanos) {
+        void run() {
+            result.complete(System.nanoTime() - begunNanos > MOST_WAIT_NANOS ? Optional.of(BUSY) : work.get());
+        }
+    }
 
     Passwords(Function<ResourceKey, Optional<StoredObject>> secrets) {
         this.secrets = secrets;
     }
 
     /** Empty if the header {@code Authorization} names a user with the right password. */
-    CompletionStage<Optional<Reply>> refusal(Access.Basic basic, @Nullable String header) {
+    CompletionStage<Optional<Reply>> refusal(Access.Basic basic, @Nullable String header, String client) {
         Users users = secrets.apply(basic.secret())
                 .map(secret -> users(basic, secret))
                 .orElse(null);
@@ -77,32 +86,28 @@ final class Passwords {
         }
         byte[] password = credentials.substring(colon + 1).getBytes(StandardCharsets.ISO_8859_1);
         String digest = DigestUtils.sha256Hex(hash + '\n' + credentials);
-        CompletableFuture<Optional<Reply>> check = new CompletableFuture<>();
-        if (users.checks().size() > MOST_REMEMBERED) {
-            users.checks().clear();
+        String namespace = basic.secret().namespace();
+        if (passed.get(namespace, digest) != null) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
-        if (users.checks().putIfAbsent(digest, check) instanceof CompletableFuture<Optional<Reply>> earlier) {
-            return earlier;
-        }
-        enqueue(basic.secret().namespace(), () -> compare(password, hash, wrong), refusal -> {
-            refusal.ifPresent(_ -> users.checks().remove(digest));
-            check.complete(refusal);
+        return enqueue(namespace, client, () -> {
+            Optional<Reply> refusal =
+                    passed.get(namespace, digest) == null ? compare(password, hash, wrong) : Optional.empty();
+            if (refusal.isEmpty()) {
+                passed.put(namespace, digest, true);
+            }
+            return refusal;
         });
-        return check;
     }
 
-    private void enqueue(String namespace, Supplier<Optional<Reply>> work, Consumer<Optional<Reply>> result) {
-        long begun = System.nanoTime();
-        Consumer<Optional<Reply>> end = refusal -> {
-            waiting.computeIfPresent(namespace, (_, count) -> count == 1 ? null : count - 1);
-            result.accept(refusal);
-        };
-        if (waiting.merge(namespace, 1, Integer::sum) > MOST_WAITING) {
-            end.accept(Optional.of(BUSY));
+    private CompletionStage<Optional<Reply>> enqueue(String namespace, String client, Supplier<Optional<Reply>> work) {
+        Check check = new Check(work, new CompletableFuture<>(), System.nanoTime());
+        if (waiting.add(namespace, client, check) instanceof Check dropped) {
+            dropped.result().complete(Optional.of(BUSY));
         } else {
-            hashing.execute(
-                    () -> end.accept(System.nanoTime() - begun > MOST_WAIT_NANOS ? Optional.of(BUSY) : work.get()));
+            hashing.execute(() -> waiting.remove().run());
         }
+        return check.result();
     }
 
     private static CompletionStage<Optional<Reply>> refuse(Reply reply) {
@@ -128,14 +133,12 @@ final class Passwords {
                 : "";
     }
 
-    private synchronized Users users(Access.Basic basic, StoredObject secret) {
-        Users users = known.get(basic);
+    private Users users(Access.Basic basic, StoredObject secret) {
+        Source source = new Source(basic.secret(), basic.byKey());
+        Users users = known.get(basic.secret().namespace(), source);
         if (users == null || !users.secret().equals(secret)) {
-            users = new Users(secret, Htpasswd.users(secret.view(), basic.byKey()), new ConcurrentHashMap<>());
-        }
-        known.putLast(basic, users);
-        if (known.size() > MOST_SECRETS) {
-            known.pollFirstEntry();
+            users = new Users(secret, Htpasswd.users(secret.view(), basic.byKey()));
+            known.put(basic.secret().namespace(), source, users);
         }
         return users;
     }

@@ -1,6 +1,7 @@
 package dev.troupe.service.proxy;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.httpproxy.ConnectionMeter;
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.protocol.object.StoredObject;
@@ -18,7 +19,8 @@ import java.util.function.Function;
 /** What the requests of one proxy share, on all its event loops. */
 public final class RouteEngine {
     /** For all bodies that are being collected for mirrors. */
-    private static final int MIRRORED_BYTES = 16 * 1024 * 1024;
+    private static final int MIRRORED_BYTES =
+            (int) Math.min(16 * 1024 * 1024, Runtime.getRuntime().maxMemory() / 64);
 
     final IngressSettings settings;
     final BackendChooser backends;
@@ -48,7 +50,7 @@ public final class RouteEngine {
         return EventLoops.start(settings.eventLoops(), new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel port) {
-                port.pipeline().addLast(guards);
+                port.pipeline().addLast(guards).addLast(ConnectionMeter.acceptor());
                 if (settings.proxyProtocol()) {
                     port.pipeline().addLast(new ProxyProtocol(settings.trustedProxies()));
                 }

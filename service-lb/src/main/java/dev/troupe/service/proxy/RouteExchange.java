@@ -3,6 +3,7 @@ package dev.troupe.service.proxy;
 import dev.troupe.api.Failures;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
+import dev.troupe.httpproxy.RequestAccount;
 import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.protocol.metrics.RecentRequests;
@@ -97,6 +98,7 @@ final class RouteExchange {
             return;
         }
         route = found.route();
+        RequestAccount.assign(request, route, incoming.client.address());
         String path = RequestPath.forwarded(
                 incoming.path, found, other -> routes.find(incoming.host, incoming.compared.withPath(other)));
         if (path == null) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.service.gateway.GatewayRequests.Answer;
-import dev.troupe.service.ingress.adapter.IngressServer;
+import dev.troupe.service.ingress.adapter.ServerOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClientAgent;
@@ -37,7 +37,7 @@ final class GatewayRequestsTest {
     @BeforeAll
     void begin() throws Exception {
         cluster.startProxy();
-        HttpServer pod = vertx.createHttpServer(IngressServer.options(LOCAL).setHttp2ClearTextEnabled(true))
+        HttpServer pod = vertx.createHttpServer(ServerOptions.options(LOCAL).setHttp2ClearTextEnabled(true))
                 .requestHandler(request -> request.response()
                         .putHeader("location", request.uri())
                         .putHeader("set-cookie", request.headers().getAll("cookie"))

@@ -11,7 +11,7 @@ import dev.troupe.service.ingress.adapter.BackendChooser;
 import dev.troupe.service.ingress.adapter.ExternalNames;
 import dev.troupe.service.ingress.adapter.IngressLoop;
 import dev.troupe.service.ingress.adapter.IngressPort;
-import dev.troupe.service.ingress.adapter.IngressServer;
+import dev.troupe.service.ingress.adapter.ServerOptions;
 import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.proxy.RouteEngine;
 import io.vertx.core.Vertx;
@@ -140,10 +140,10 @@ public final class GatewayServer {
     }
 
     private HttpServerOptions options(Endpoint endpoint) {
-        HttpServerOptions options = IngressServer.options(endpoint.address()).setPort(endpoint.port());
+        HttpServerOptions options = ServerOptions.options(endpoint.address()).setPort(endpoint.port());
         // Clients of gRPC speak HTTP/2 without TLS. Vert.x ends it here, so that the rules see each request.
         return endpoint.secure()
-                ? IngressServer.secure(options, settings, new Keys(endpoint.port()))
+                ? ServerOptions.secure(options, settings, new Keys(endpoint.port()))
                 : options.setHttp2ClearTextEnabled(true);
     }
 

@@ -2,6 +2,7 @@ package dev.troupe.service.ingress.adapter;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.httpproxy.Backend;
+import dev.troupe.httpproxy.RequestAccount;
 import dev.troupe.routes.ServiceBackendRef;
 import dev.troupe.service.ingress.plan.BackendTable;
 import dev.troupe.service.ingress.plan.ClientAffinity;
@@ -82,6 +83,7 @@ public final class BackendChooser {
             case ServiceTarget.External external -> {
                 if (beginsRound(request, headers)) {
                     resolve(
+                            request,
                             external,
                             some -> {
                                 if (!request.response().closed()) {
@@ -120,8 +122,15 @@ public final class BackendChooser {
     }
 
     /** Finds the servers of a name outside the cluster. Calls back on the caller's event loop. */
-    public void resolve(ServiceTarget.External external, Consumer<List<Backend>> chosen, Refusal refusal) {
-        Future.fromCompletionStage(names.resolve(external.name()), Vertx.currentContext())
+    public void resolve(
+            HttpServerRequest request,
+            ServiceTarget.External external,
+            Consumer<List<Backend>> chosen,
+            Refusal refusal) {
+        RequestAccount.during(
+                        request,
+                        Future.fromCompletionStage(names.resolve(external.name()), Vertx.currentContext()),
+                        _ -> {})
                 .onSuccess(answer -> {
                     if (answer.addresses().isEmpty()) {
                         refusal.answer(BAD_GATEWAY, answer.refusal());

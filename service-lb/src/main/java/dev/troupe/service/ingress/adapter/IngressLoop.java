@@ -1,5 +1,6 @@
 package dev.troupe.service.ingress.adapter;
 
+import dev.troupe.httpproxy.ConnectionMeter;
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.httpproxy.Http2WritabilityWatchdog;
 import dev.troupe.httpproxy.IdleConnectionLimiter;
@@ -68,7 +69,7 @@ public final class IngressLoop {
                 new ProxySettings(settings.connectTimeout(), settings.answerTimeout(), KEEP_ALIVE, MAX_CONNECTIONS);
         List<IngressLoop> all = new ArrayList<>();
         vertx.nettyEventLoopGroup().forEach(loop -> {
-            Handler<HttpServerRequest> handler = handlers.apply(new ReverseProxy(vertx, patience));
+            Handler<HttpServerRequest> handler = handlers.apply(ReverseProxy.metered(vertx, patience));
             IdleConnectionLimiter clients = new IdleConnectionLimiter(room, settings.idleTimeout(), System::nanoTime);
             all.add(new IngressLoop(vertx, (EventLoop) loop, clients, handler));
         });
@@ -90,6 +91,7 @@ public final class IngressLoop {
                 .runOnContext(begun -> vertx.createHttpServer(options)
                         .connectionHandler(connection -> {
                             TcpKeepAlive.notice(connection);
+                            ConnectionMeter.notice(connection);
                             RequestTrailers.notice(connection);
                             Http2WritabilityWatchdog.watch(connection);
                             clients.opened(connection);

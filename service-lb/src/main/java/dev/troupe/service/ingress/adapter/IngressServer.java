@@ -1,7 +1,6 @@
 package dev.troupe.service.ingress.adapter;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.httpproxy.TlsSuites;
 import dev.troupe.routes.Found;
 import dev.troupe.routes.RouteRequest;
 import dev.troupe.service.adapter.TakenPorts;
@@ -10,15 +9,10 @@ import dev.troupe.service.ingress.IngressSettings;
 import dev.troupe.service.ingress.plan.RoutingTable;
 import dev.troupe.service.proxy.RouteEngine;
 import dev.troupe.service.proxy.Routes;
-import io.netty.handler.ssl.OpenSsl;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.net.JdkSSLEngineOptions;
-import io.vertx.core.net.KeyCertOptions;
-import io.vertx.core.net.OpenSSLEngineOptions;
 import java.security.GeneralSecurityException;
 import java.util.Collection;
 import java.util.List;
@@ -34,8 +28,6 @@ import org.slf4j.LoggerFactory;
 /** Listens on the node's addresses, with and without TLS. */
 public final class IngressServer {
     private static final Logger LOG = LoggerFactory.getLogger(IngressServer.class);
-    private static final int MAX_HEAD_BYTES = 64 * 1024;
-    private static final int CHUNK_BYTES = 64 * 1024;
 
     private final IngressSettings settings;
     private final String address;
@@ -121,8 +113,10 @@ public final class IngressServer {
 
     private Ports portsAt(String host) {
         // Servers share a free port only if they request the same negative one.
-        HttpServerOptions plain = options(host).setPort(settings.httpPort() == 0 ? -1 : settings.httpPort());
-        HttpServerOptions secure = secure(options(host).setPort(settings.httpsPort() == 0 ? -2 : settings.httpsPort()));
+        HttpServerOptions plain =
+                ServerOptions.options(host).setPort(settings.httpPort() == 0 ? -1 : settings.httpPort());
+        HttpServerOptions secure =
+                secure(ServerOptions.options(host).setPort(settings.httpsPort() == 0 ? -2 : settings.httpsPort()));
         return new Ports(
                 new IngressPort("Ingress", vertx, loops, plain, taken, () -> {}),
                 new IngressPort("Ingress", vertx, loops, secure, taken, () -> {}));
@@ -145,42 +139,11 @@ public final class IngressServer {
     }
 
     private HttpServerOptions options() {
-        return options(address);
-    }
-
-    /** The options of a port without TLS. */
-    public static HttpServerOptions options(String address) {
-        HttpServerOptions options = new HttpServerOptions();
-        options.getInitialSettings().setMaxHeaderListSize(MAX_HEAD_BYTES);
-        return options.setHost(address)
-                .setTcpNoDelay(true)
-                .setTcpKeepAlive(true)
-                .setHandle100ContinueAutomatically(true)
-                .setMaxInitialLineLength(MAX_HEAD_BYTES)
-                .setMaxHeaderSize(MAX_HEAD_BYTES)
-                .setMaxChunkSize(CHUNK_BYTES)
-                // A client could switch to it in a connection to a pod, and no rule would see its later requests.
-                .setHttp2ClearTextEnabled(false)
-                // WebSockets are passed through unchanged; the proxy must not negotiate for the pod.
-                .setPerFrameWebSocketCompressionSupported(false)
-                .setPerMessageWebSocketCompressionSupported(false);
+        return ServerOptions.options(address);
     }
 
     private HttpServerOptions secure(HttpServerOptions options) {
-        return secure(options, settings, certificates);
-    }
-
-    /** Adds TLS, with a certificate for each server name. */
-    public static HttpServerOptions secure(
-            HttpServerOptions options, IngressSettings settings, KeyCertOptions certificates) {
-        boolean isNative = settings.nativeTls() && OpenSsl.isAvailable();
-        TlsSuites.restrict(options);
-        return options.setSsl(true)
-                .setSslEngineOptions(isNative ? new OpenSSLEngineOptions() : new JdkSSLEngineOptions())
-                .setKeyCertOptions(certificates)
-                .setSni(true)
-                .setUseAlpn(true)
-                .setAlpnVersions(List.of(HttpVersion.HTTP_2, HttpVersion.HTTP_1_1));
+        return ServerOptions.secure(options, settings, certificates);
     }
 
     /**
