@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayDeque;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Charges the messages of HTTP/1.1, and the bytes after an upgrade, before they reach Vert.x's queues. */
 final class Http1Meter extends ChannelDuplexHandler implements ConnectionMeter.Protocol {
+    /** One read can hold thousands of requests, and the decoder cannot be stopped between them. */
+    private static final int MAX_PIPELINED = 128;
+
     private final ConnectionMeter connection;
 
     /** A client's request in progress, followed by those that it has pipelined. */
@@ -68,6 +72,12 @@ final class Http1Meter extends ChannelDuplexHandler implements ConnectionMeter.P
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        if (requests.size() > MAX_PIPELINED) {
+            ReferenceCountUtil.release(message);
+            connection.decoded(Integer.MAX_VALUE, false);
+            connection.abort();
+            return;
+        }
         if (message instanceof HttpMessage head) {
             begin(head);
         }
@@ -95,6 +105,7 @@ final class Http1Meter extends ChannelDuplexHandler implements ConnectionMeter.P
             informational = response.status().codeClass() == HttpStatusClass.INFORMATIONAL;
         } else {
             requests.addLast(new RequestAccount(connection, connection::abort));
+            requests.getLast().share.assign(connection.share.site(), connection.share.client());
             arriving = requests.getLast().upload.from(connection);
         }
         if (head.decoderResult() instanceof HttpMessageDecoderResult sizes) {
