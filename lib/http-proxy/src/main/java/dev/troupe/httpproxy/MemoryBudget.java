@@ -147,12 +147,14 @@ final class MemoryBudget {
         /**
          * Whether to decode more input. An event loop reads all its ready sockets before it frees anything, so a burst could outrun
          * the evictions. Then a share of the last victim's site is evicted before it grows large, or as large as that victim.
+         * So is a large head, which may be for that site.
          */
         boolean admits(long moreBytes) {
             if (used.get() > maxBytes + maxBytes / 8
                     && lastEvicted instanceof Usage last
-                    && last.site().equals(site)
-                    && bytes + moreBytes >= Math.min(last.bytes(), LARGE_BYTES)) {
+                    && (last.site().equals(site) || NO_SITE.equals(site))
+                    && bytes + moreBytes
+                            >= (last.site().equals(site) ? Math.min(last.bytes(), LARGE_BYTES) : LARGE_BYTES)) {
                 evict();
             }
             return !evicted;

@@ -56,7 +56,8 @@ final class MeteredBody {
         // The sink reports a failure to its own handlers.
         sink.write(chunk).onComplete(done -> {
             writingBytes -= cost;
-            release(cost);
+            // An upgraded connection whose other end is gone would be read for ever.
+            release(done.failed() && account.upgraded ? 0 : cost);
             if (writingBytes < MAX_BYTES && drained instanceof Handler<Void> handler) {
                 drained = null;
                 handler.handle(null);

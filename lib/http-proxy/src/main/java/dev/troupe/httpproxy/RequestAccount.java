@@ -105,6 +105,10 @@ public final class RequestAccount {
         whenEnded(() -> {
             if (!answered.isComplete()) {
                 question.reset();
+                if (question.version() != HttpVersion.HTTP_2
+                        && ConnectionMeter.of(question.connection()) instanceof ConnectionMeter server) {
+                    server.abort();
+                }
             }
         });
     }

@@ -200,7 +200,8 @@ public final class ReverseProxy {
             HttpServerRequest front, List<Backend> servers, HttpMethod method, String uri, MultiMap headers) {
         Backend first = servers.getFirst();
         long millis = settings.answerTimeout().toMillis();
-        return connect(front, first, options(first, method, "/").setConnectTimeout(millis))
+        // A connect timeout in the options would keep the request in memory until it expires.
+        return connect(front, first, options(first, method, "/"))
                 .map(request -> {
                     request.setURI(uri).headers().setAll(headers);
                     if (RequestAccount.of(front) instanceof RequestAccount account) {

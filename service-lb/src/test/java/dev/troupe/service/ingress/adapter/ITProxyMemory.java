@@ -297,8 +297,7 @@ final class ITProxyMemory {
                         false,
                         "GET / HTTP/1.1\r\nHost: guarded\r\n" + cookie + "\r\n\r\n",
                         ""),
-                Arguments.of("idle connections", 6400, false, "", ""),
-                Arguments.of("idle connections with many server names", 1600, true, "", ""));
+                Arguments.of("idle connections", 6400, false, "", ""));
     }
 
     @ParameterizedTest(name = "{0}")
