@@ -37,7 +37,6 @@ final class Mirrors {
                 .setHost(backend.bracketed())
                 .setPort(backend.port())
                 .setSsl(backend.protocol().isTls())
-                .setConnectTimeout(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS))
                 .setMethod(passage.method())
                 .setURI(passage.uri());
         client.request(options)
