@@ -58,6 +58,9 @@ final class MeteredBody {
             writingBytes -= cost;
             // An upgraded connection whose other end is gone would be read for ever.
             release(done.failed() && account.upgraded ? 0 : cost);
+            if (account.upgraded && account.ended && waitingBytes >= MAX_BYTES && source != null) {
+                source.abort();
+            }
             if (writingBytes < MAX_BYTES && drained instanceof Handler<Void> handler) {
                 drained = null;
                 handler.handle(null);
