@@ -226,7 +226,9 @@ final class RouteExchange {
     private void answer(Reply reply) {
         HttpServerResponse response = request.response();
         if (!response.closed() && !response.ended()) {
-            request.resume();
+            if (!request.isEnded()) {
+                request.resume();
+            }
             responding(reply.code(), response.headers());
             reply.send(response, routes.speaksGrpc() && incoming.compared.isGrpc());
         }
