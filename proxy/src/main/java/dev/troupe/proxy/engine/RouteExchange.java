@@ -3,6 +3,7 @@ package dev.troupe.proxy.engine;
 import dev.troupe.api.Failures;
 import dev.troupe.httpproxy.Backend;
 import dev.troupe.httpproxy.ProxyRequest;
+import dev.troupe.httpproxy.RequestAccount;
 import dev.troupe.httpproxy.ResponseTracker;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.proxy.ingress.adapter.BackendChooser;
@@ -96,6 +97,7 @@ final class RouteExchange {
             return;
         }
         route = found.route();
+        RequestAccount.assign(request, route, incoming.client.address());
         String path = RequestPath.forwarded(
                 incoming.path, found, other -> routes.find(incoming.host, incoming.compared.withPath(other)));
         if (path == null) {
@@ -223,7 +225,9 @@ final class RouteExchange {
     private void answer(Reply reply) {
         HttpServerResponse response = request.response();
         if (!response.closed() && !response.ended()) {
-            request.resume();
+            if (!request.isEnded()) {
+                request.resume();
+            }
             responding(reply.code(), response.headers());
             reply.send(response, routes.speaksGrpc() && incoming.compared.isGrpc());
         }

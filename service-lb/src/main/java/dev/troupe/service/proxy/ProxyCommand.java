@@ -1,5 +1,6 @@
 package dev.troupe.service.proxy;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import dev.troupe.api.IpNetwork;
@@ -9,6 +10,7 @@ import dev.troupe.proxy.ProxyMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +50,12 @@ public record ProxyCommand(Config config, Path jar, Path accessLogs) {
     }
 
     private static long memoryBytes(Config config) {
-        return config.getBytes("troupe.ingress.memory");
+        long given = config.getBytes("troupe.ingress.memory");
+        long machine = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize()
+                : 0;
+        // In whole steps, because each new value replaces the process.
+        return given != 0 ? given : Math.clamp(Math.ceilDiv(machine / 8, MIN_MEMORY_BYTES), 2, 16) * MIN_MEMORY_BYTES;
     }
 
     /** The jar from which this JVM has the proxy's classes. */

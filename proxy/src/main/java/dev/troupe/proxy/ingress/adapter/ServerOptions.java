@@ -10,10 +10,13 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import java.util.List;
 
-/** Options. */
+/** The options of the ports of Ingresses and Gateways. */
 public final class ServerOptions {
     private static final int MAX_HEAD_BYTES = 64 * 1024;
     private static final int CHUNK_BYTES = 64 * 1024;
+
+    private ServerOptions() {}
+
     /** The options of a port without TLS. */
     public static HttpServerOptions options(String address) {
         HttpServerOptions options = new HttpServerOptions();
@@ -25,6 +28,8 @@ public final class ServerOptions {
                 .setMaxInitialLineLength(MAX_HEAD_BYTES)
                 .setMaxHeaderSize(MAX_HEAD_BYTES)
                 .setMaxChunkSize(CHUNK_BYTES)
+                // Stalled streams must not use up the window of the others.
+                .setHttp2ConnectionWindowSize(Integer.MAX_VALUE / 2)
                 // A client could switch to it in a connection to a pod, and no rule would see its later requests.
                 .setHttp2ClearTextEnabled(false)
                 // WebSockets are passed through unchanged; the proxy must not negotiate for the pod.
