@@ -24,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -45,8 +47,10 @@ import picocli.CommandLine.Parameters;
 public final class NodeShutdownCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final Logger LOG = LoggerFactory.getLogger(NodeShutdownCommand.class);
 
-    /** For the proxy's connections, and for containers that containerd could not stop. */
+    /** For containers that containerd could not stop. */
     private static final Duration LAST_GRACE = Duration.ofSeconds(10);
+
+    private static final Duration MAX_PROXY_GRACE = Duration.ofSeconds(30);
 
     /** For containerd and the database. */
     private static final Duration AFTER_PODS = Duration.ofMinutes(2);
@@ -71,7 +75,7 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         if (pods) {
             Handover.withdraw(
                     run, new LabelledAddresses(NodeConfig.from(config).address()), new BirdProcess(run).wasStarted());
-            endProxy(run);
+            endProxy(run, settings);
             Future<?> stopped = threads.submit(() -> {
                 ShutdownSocket.request(run);
                 return null;
@@ -81,7 +85,7 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         }
         try {
             endBgp(run);
-            endProxy(run);
+            endProxy(run, settings);
             stopContainers(config, settings, threads);
             new StandInProcess(run).end();
         } finally {
@@ -99,10 +103,13 @@ public final class NodeShutdownCommand implements Callable<Integer>, CommandRunn
         }
     }
 
-    /** Its requests end while their pods still run. */
-    private static void endProxy(Path run) {
+    /** Its requests end while their pods still run. A machine with little time keeps most of it for the pods. */
+    private static void endProxy(Path run, NodeAgentSettings settings) {
         try {
-            ProxyProcess.shutDown(run, LAST_GRACE);
+            ProxyProcess.shutDown(
+                    run,
+                    Collections.min(
+                            List.of(MAX_PROXY_GRACE, settings.shutdown().total().dividedBy(3))));
         } catch (IOException e) {
             LOG.warn("cannot end the proxy for Ingresses", e);
         }
