@@ -6,7 +6,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.httpproxy.ReverseProxy;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.proxy.control.ControlSocket;
-import dev.troupe.proxy.control.NodeFacts;
+import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.proxy.control.RouteReader;
 import dev.troupe.proxy.control.RouteReader.Update;
@@ -60,7 +60,7 @@ public final class ProxyServer implements Closeable {
     private final Lock updating = new ReentrantLock();
     private volatile List<String> clusterRanges = List.of();
 
-    /** @param names creates the resolver of external names, from the current {@link NodeFacts#clusterRanges} */
+    /** @param names creates the resolver of external names, from the current {@link ProxyFacts#clusterRanges} */
     public ProxyServer(IngressSettings settings, Path routes, Function<Supplier<List<String>>, ExternalNames> names) {
         this.reader = new RouteReader(routes);
         this.engine = new RouteEngine(
@@ -122,7 +122,7 @@ public final class ProxyServer implements Closeable {
     }
 
     private void apply(Update update) {
-        NodeFacts facts = update.facts();
+        ProxyFacts facts = update.facts();
         clusterRanges = facts.clusterRanges();
         List<Runnable> steps = tables.prepare(update, engine.metrics());
         CertificateStore certificates = ingresses.certificates();

@@ -5,7 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.proxy.control.NodeFacts;
+import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.RouteWriter;
 import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.proxy.ingress.adapter.ExternalNames;
@@ -29,7 +29,7 @@ public final class RunningProxy implements AutoCloseable {
 
     private final Map<ResourceKey, StoredObject> objects = new HashMap<>();
     private final TlsSecrets.Pair byDefault = TlsSecrets.make("default.example");
-    private final NodeFacts facts = new NodeFacts(
+    private final ProxyFacts facts = new ProxyFacts(
             List.of("127.0.0.1", "::1"),
             List.of(),
             Set.of(),

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class RouteReader implements Closeable {
     private final Path file;
     private final Map<ResourceKey, StoredObject> objects = new HashMap<>();
-    private @Nullable NodeFacts facts;
+    private @Nullable ProxyFacts facts;
 
     /** It stays open, so that no new file gets its identity. */
     private @Nullable FileChannel open;
@@ -42,7 +42,7 @@ public final class RouteReader implements Closeable {
      *
      * @param changed the objects that are new, different or gone
      */
-    public record Update(Map<ResourceKey, StoredObject> objects, Set<ResourceKey> changed, NodeFacts facts) {
+    public record Update(Map<ResourceKey, StoredObject> objects, Set<ResourceKey> changed, ProxyFacts facts) {
         public List<StoredObject> all(String resource) {
             return objects.values().stream()
                     .filter(object -> object.key().resource().equals(resource))
@@ -70,7 +70,7 @@ public final class RouteReader implements Closeable {
         if (start == 0) {
             objects.keySet().forEach(key -> pending.put(key, null));
         }
-        NodeFacts pendingFacts = facts;
+        ProxyFacts pendingFacts = facts;
         long position = start;
         long size = channel.size();
         // With this charset, a line has as many characters as bytes.
@@ -85,7 +85,7 @@ public final class RouteReader implements Closeable {
             } else if (line.has("remove")) {
                 pending.put(ResourceKey.parse(Json.text(line, "remove")), null);
             } else if (line.has("node")) {
-                pendingFacts = Json.as(line.get("node"), NodeFacts.class);
+                pendingFacts = Json.as(line.get("node"), ProxyFacts.class);
             } else if (line.has("commit")) {
                 pending.forEach((key, object) -> {
                     if (!Objects.equals(object, object == null ? objects.remove(key) : objects.put(key, object))) {

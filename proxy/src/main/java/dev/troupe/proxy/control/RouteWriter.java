@@ -27,7 +27,7 @@ public final class RouteWriter {
     private Map<ResourceKey, StoredObject> written = Map.of();
 
     /** Null if the end of the file is in doubt, so that nothing may be appended. */
-    private @Nullable NodeFacts writtenFacts;
+    private @Nullable ProxyFacts writtenFacts;
 
     private long maxBytes;
 
@@ -36,8 +36,8 @@ public final class RouteWriter {
     }
 
     /** Makes these all that the proxy serves. After a failure, the file still has the previous state. */
-    public void write(Map<ResourceKey, StoredObject> objects, NodeFacts facts) throws IOException {
-        NodeFacts before = writtenFacts;
+    public void write(Map<ResourceKey, StoredObject> objects, ProxyFacts facts) throws IOException {
+        ProxyFacts before = writtenFacts;
         writtenFacts = null;
         if (before == null || !Files.exists(file) || Files.size(file) > maxBytes) {
             written = Map.of();
@@ -53,7 +53,7 @@ public final class RouteWriter {
         writtenFacts = facts;
     }
 
-    private void append(OutputStream target, Map<ResourceKey, StoredObject> objects, @Nullable NodeFacts facts)
+    private void append(OutputStream target, Map<ResourceKey, StoredObject> objects, @Nullable ProxyFacts facts)
             throws IOException {
         try (OutputStream out = new BufferedOutputStream(target)) {
             for (StoredObject object : objects.values()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The file of routes, from its writer to its reader. */
 final class RouteReaderTest {
-    private static final NodeFacts FACTS = new NodeFacts(
+    private static final ProxyFacts FACTS = new ProxyFacts(
             List.of("192.0.2.1"),
             List.of(),
             Set.of(80),

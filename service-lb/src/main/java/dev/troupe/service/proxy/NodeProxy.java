@@ -21,7 +21,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.time.BackOff;
-import dev.troupe.proxy.control.NodeFacts;
+import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.proxy.engine.IngressSettings;
 import dev.troupe.proxy.gateway.plan.ProxyNode;
@@ -228,14 +228,14 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
             followMore(List.copyOf(filters));
         }
         Map<ResourceKey, StoredObject> wanted = objects;
-        NodeFacts facts = facts();
+        ProxyFacts facts = facts();
         ActorRef<Command> self = getContext().getSelf();
         serving = true;
         Thread.startVirtualThread(() -> self.tell(serve(wanted, facts)));
     }
 
-    private NodeFacts facts() {
-        return new NodeFacts(
+    private ProxyFacts facts() {
+        return new ProxyFacts(
                 ingressAddresses(),
                 nodeAddresses,
                 podPorts.all().stream()
@@ -251,7 +251,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
                 parts.keyPem());
     }
 
-    private Served serve(Map<ResourceKey, StoredObject> wanted, NodeFacts facts) {
+    private Served serve(Map<ResourceKey, StoredObject> wanted, ProxyFacts facts) {
         try {
             ProxyStatus status = parts.host().serve(wanted, facts);
             Duration next = status.settled() ? CHECK : WHILE_STARTING;

@@ -8,7 +8,7 @@ import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.proxy.control.ControlSocket;
-import dev.troupe.proxy.control.NodeFacts;
+import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.proxy.control.RouteWriter;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class ProxySupervisor implements ProxyHost {
     }
 
     @Override
-    public synchronized ProxyStatus serve(Map<ResourceKey, StoredObject> objects, NodeFacts facts) throws IOException {
+    public synchronized ProxyStatus serve(Map<ResourceKey, StoredObject> objects, ProxyFacts facts) throws IOException {
         if (Files.exists(ProxyProcess.shutdownMark(run))) {
             return ProxyStatus.CLOSED;
         }

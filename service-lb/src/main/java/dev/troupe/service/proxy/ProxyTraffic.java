@@ -48,8 +48,9 @@ public final class ProxyTraffic implements MultiCollector {
     public static ProxyTraffic of(Path run) {
         return new ProxyTraffic(() -> ask(run, ControlSocket.TRAFFIC, new TypeReference<List<RouteTraffic>>() {})
                 // For a moment there can be two, and the one that starts has counted nothing.
-                .map(answers ->
-                        answers.stream().max(Comparator.comparing(List::size)).orElse(List.of())));
+                .map(answers -> answers.stream()
+                        .max(Comparator.comparingInt(List::size))
+                        .orElse(List.of())));
     }
 
     /** The recent requests to the pods of a namespace, by address. */

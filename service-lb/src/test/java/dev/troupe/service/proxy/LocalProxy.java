@@ -8,7 +8,7 @@ import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.proxy.ProxyServer;
 import dev.troupe.proxy.control.ControlSocket;
-import dev.troupe.proxy.control.NodeFacts;
+import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.proxy.control.RouteWriter;
 import dev.troupe.proxy.engine.IngressSettings;
@@ -91,7 +91,7 @@ public final class LocalProxy implements ProxyHost {
     }
 
     @Override
-    public ProxyStatus serve(Map<ResourceKey, StoredObject> objects, NodeFacts facts) throws IOException {
+    public ProxyStatus serve(Map<ResourceKey, StoredObject> objects, ProxyFacts facts) throws IOException {
         routes.write(objects, facts);
         return server.status();
     }

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param certificatePem for clients that request a name without a certificate of its own
  * @param keyPem its key
  */
-public record NodeFacts(
+public record ProxyFacts(
         List<String> ingressAddresses,
         List<String> gatewayAddresses,
         Set<Integer> podPorts,
