@@ -95,7 +95,7 @@ final class SiteVisitor implements AutoCloseable {
     void download(Runnable onProgress) throws IOException, TimeoutException {
         HttpClientConnection connection = connect(http1);
         try {
-            get(connection, "/download", onProgress).await(5, TimeUnit.MINUTES).expect(OperationsImage.DOWNLOAD_BYTES);
+            get(connection, "/download", onProgress).await(1, TimeUnit.MINUTES).expect(OperationsImage.DOWNLOAD_BYTES);
         } finally {
             connection.close();
         }

@@ -13,7 +13,7 @@ spec:
   template:
     metadata: {labels: {app: site}}
     spec:
-      # Each node gets its pod back, so that every step hits one.
+      # A node that was off gets its pod back, so that the next step hits one.
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
