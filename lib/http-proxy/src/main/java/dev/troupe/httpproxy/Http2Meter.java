@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Charges the streams of HTTP/2. Their windows hold back the sender, so the socket is always read. */
 final class Http2Meter extends Http2FrameListenerDecorator implements ConnectionMeter.Protocol {
     private static final int CODEC_BYTES = 12 * 1024;
+    private static final int MAX_UNWANTED_BYTES = 1024 * 1024;
 
     private final ConnectionMeter connection;
     private final ChannelHandlerContext vertx;
@@ -28,6 +29,9 @@ final class Http2Meter extends Http2FrameListenerDecorator implements Connection
 
     /** Whether a body of HTTP/1.1 is still arriving, which no reset can stop. */
     private boolean switching;
+
+    /** What has arrived of that body after its response. */
+    private long unwantedBytes;
 
     Http2Meter(ConnectionMeter connection, ChannelHandlerContext vertx) {
         super(((Http2ConnectionHandler) vertx.handler()).decoder().frameListener());
@@ -42,6 +46,12 @@ final class Http2Meter extends Http2FrameListenerDecorator implements Connection
                 if (message instanceof Http2DataFrame frame) {
                     switching = !frame.isEndStream();
                     arrived(1, frame.content());
+                    if (codec.connection().stream(1) == null) {
+                        unwantedBytes += frame.content().readableBytes();
+                        if (unwantedBytes > MAX_UNWANTED_BYTES) {
+                            connection.abort();
+                        }
+                    }
                 }
                 context.fireChannelRead(message);
             }

@@ -88,7 +88,13 @@ public final class ReverseProxy {
             Consumer<HttpClientOptions> security,
             @Nullable String serverName,
             boolean metered) {
-        Consumer<HttpConnection> meter = metered ? ConnectionMeter::notice : _ -> {};
+        Consumer<HttpConnection> notice = connection -> {
+            // A response has no time limit once it has begun, and the backend's machine can lose power.
+            TcpKeepAlive.notice(connection);
+            if (metered) {
+                ConnectionMeter.notice(connection);
+            }
+        };
         PoolOptions pool = new PoolOptions().setMaxWaitQueueSize(metered ? settings.maxConnections() : -1);
         this.vertx = vertx;
         this.serverName = serverName;
@@ -101,7 +107,7 @@ public final class ReverseProxy {
                 .withConnectHandler(connection -> {
                     acceptBareLineFeeds(connection);
                     ((ConnectionBase) connection).channel().pipeline().addAfter("codec", null, new RawTargets());
-                    meter.accept(connection);
+                    notice.accept(connection);
                     Http1ReadThrottle.install(connection);
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
@@ -115,7 +121,7 @@ public final class ReverseProxy {
                         .setHttp2ConnectionWindowSize(metered ? Integer.MAX_VALUE / 2 : HTTP2_WINDOW_BYTES))
                 .with(new PoolOptions(pool).setHttp2MaxSize(Math.min(MAX_HTTP2_CONNECTIONS, settings.maxConnections())))
                 .withConnectHandler(connection -> {
-                    meter.accept(connection);
+                    notice.accept(connection);
                     Http2WritabilityWatchdog.watch(connection);
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })

@@ -24,7 +24,7 @@ public final class TcpKeepAlive {
 
     private TcpKeepAlive() {}
 
-    /** @param connection a socket of Vert.x, or a connection of its HTTP server */
+    /** @param connection a socket of Vert.x, or a connection of its HTTP server or client */
     public static void notice(Object connection) {
         if (connection instanceof ConnectionBase base && base.channel().isOpen()) {
             ChannelConfig config = base.channel().config();

@@ -12,6 +12,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.host.process.ProcessExit;
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.metrics.RequestCounts;
@@ -211,6 +212,10 @@ final class ITProxyProcess {
                                 .setProtocolVersion(HttpVersion.HTTP_2),
                         old));
         try (InputStream download = open("/download")) {
+            assertThat(Subprocess.output(
+                            "ss", "-tno", "dport", ":" + pod.getAddress().getPort()))
+                    .as("the proxy notices within seconds if the pod's machine loses power")
+                    .containsPattern("keepalive,[\\d.]+(sec|ms)");
             testKit.stop(node, TIMEOUT);
             startNode("memory = 256MiB");
             await().atMost(TIMEOUT)
