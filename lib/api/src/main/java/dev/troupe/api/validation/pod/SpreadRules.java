@@ -5,10 +5,10 @@ import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.LabelRules;
 import dev.troupe.api.validation.common.Path;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Validates {@code topologySpreadConstraints}. */
 final class SpreadRules {
@@ -76,7 +76,7 @@ final class SpreadRules {
             errors.forbidden(path, "must not be specified when labelSelector is not set");
         }
         JsonNode selector = Fields.object(constraint, "labelSelector");
-        Set<String> selected = new HashSet<>();
+        List<String> selected = new ArrayList<>();
         for (Map.Entry<String, JsonNode> label : Fields.entries(selector, "matchLabels")) {
             selected.add(label.getKey());
         }
@@ -88,7 +88,8 @@ final class SpreadRules {
             String key = Fields.text(element);
             Path at = path.index(i++);
             LabelRules.labelName(key, at, errors);
-            if (selected.contains(key)) {
+            // The creation of a pod has added the key to its selector once.
+            if (Collections.frequency(selected, key) > 1) {
                 errors.invalid(at, key, "exists in both matchLabelKeys and labelSelector");
             }
         }

@@ -107,6 +107,17 @@ class SchedulingRulesTest {
     }
 
     @Test
+    void acceptsAKeyOfMatchLabelKeysOnceInTheSelector() {
+        String merged = "[{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, matchLabelKeys: [a],"
+                + " labelSelector: {matchLabels: {KEY: b}, matchExpressions: [{key: a, operator: In, values: [b]}]}}]";
+        assertThat(podWith("/spec/topologySpreadConstraints", merged.replace("KEY", "app")))
+                .isEmpty();
+        assertThat(podWith("/spec/topologySpreadConstraints", merged.replace("KEY", "a")))
+                .containsExactly("spec.topologySpreadConstraints[0].matchLabelKeys[0]: Invalid value: \"a\": exists in"
+                        + " both matchLabelKeys and labelSelector");
+    }
+
+    @Test
     void refusesTwoSpreadConstraintsOfOneKind() {
         String constraint = "{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}";
         assertThat(podWith("/spec/topologySpreadConstraints", "[" + constraint + ", " + constraint + "]"))
