@@ -58,13 +58,11 @@ public record ProxyCommand(Config config, Path jar, Path accessLogs) {
         return given != 0 ? given : Math.clamp(Math.ceilDiv(machine / 8, MIN_MEMORY_BYTES), 2, 16) * MIN_MEMORY_BYTES;
     }
 
-    /** The jar from which this JVM has the proxy's classes. */
+    /** The jar or directory with the proxy's classes. A class from the JVM's cache does not know it, if the program has moved. */
     public static Path ownJar() {
-        return Path.of(URI.create(ProxyMain.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString()));
+        String file = '/' + ProxyMain.class.getName().replace('.', '/') + ".class";
+        String url = Objects.requireNonNull(ProxyMain.class.getResource(file)).toString();
+        return Path.of(URI.create(url.substring(0, url.length() - file.length()).replaceAll("^jar:|!$", "")));
     }
 
     /** Changes with the settings, the program and the Java runtime. */
