@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,10 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many changes that reach the proxy together. */
+/** What a client sees while the routes change, or while others crowd the proxy. */
 final class ProxyServerTest {
+    private static final ExternalNames NO_NAMES =
+            new ExternalNames(_ -> List.of(), () -> _ -> Optional.empty(), Runnable::run);
     private static final int HOSTS = 50;
     private static final String INGRESS = """
             {"metadata": {"annotations": {%s}}, "spec": {"rules": [{"host": "h%d.example", "http": {"paths": [
@@ -27,8 +30,7 @@ final class ProxyServerTest {
     /** A request that passes its guard would get 503, because the Service is missing. */
     @Test
     void noRequestPassesWhileGuardsAreReplaced(@TempDir Path directory) throws Exception {
-        try (RunningProxy proxy = new RunningProxy(
-                directory, true, new ExternalNames(_ -> List.of(), () -> _ -> Optional.empty(), Runnable::run))) {
+        try (RunningProxy proxy = new RunningProxy(directory, true, NO_NAMES)) {
             for (int host = 0; host < HOSTS; host++) {
                 proxy.put(Resources.INGRESSES, "shop/open-" + host, INGRESS.formatted("", host, "/"));
             }
@@ -48,6 +50,22 @@ final class ProxyServerTest {
             }
             changes.get();
             assertThat(seen).containsExactly("403");
+        }
+    }
+
+    @Test
+    void silentClientsKeepNobodyOut(@TempDir Path directory) throws IOException {
+        List<Socket> silent = new ArrayList<>();
+        try (RunningProxy proxy = new RunningProxy(directory, true, NO_NAMES)) {
+            replaceGuards(proxy, 0);
+            while (silent.size() < RunningProxy.MAX_CONNECTIONS) {
+                silent.add(new Socket("127.0.0.1", proxy.https));
+            }
+            assertThat(status(proxy, 0, "/admin")).isEqualTo("403");
+        } finally {
+            for (Socket socket : silent) {
+                socket.close();
+            }
         }
     }
 

@@ -22,6 +22,8 @@ import org.awaitility.Awaitility;
 
 /** A proxy in this JVM, on the loopback addresses, with a file of routes as a node writes it. */
 public final class RunningProxy implements AutoCloseable {
+    static final int MAX_CONNECTIONS = 300;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     public final int http = FreePorts.next();
@@ -46,7 +48,18 @@ public final class RunningProxy implements AutoCloseable {
         writer = new RouteWriter(file);
         server = new ProxyServer(
                 new IngressSettings(
-                        true, http, https, 2, nativeTls, TIMEOUT, TIMEOUT, TIMEOUT, 1000, List.of(), false, false),
+                        true,
+                        http,
+                        https,
+                        2,
+                        nativeTls,
+                        TIMEOUT,
+                        TIMEOUT,
+                        TIMEOUT,
+                        MAX_CONNECTIONS,
+                        List.of(),
+                        false,
+                        false),
                 file,
                 _ -> names);
         put(Resources.INGRESS_CLASSES, "/troupe", "{}");

@@ -7,8 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
  */
 @ChannelHandler.Sharable
 public final class FirstRequestGuard extends ChannelInboundHandlerAdapter {
-    private final Map<Channel, ScheduledFuture<?>> waiting = new ConcurrentHashMap<>();
+    /** The oldest comes first. It gives way to a new one, so that silent clients cannot keep others out. */
+    private final SequencedMap<Channel, ScheduledFuture<?>> waiting = new LinkedHashMap<>();
+
     private final IngressSettings settings;
 
     public FirstRequestGuard(IngressSettings settings) {
@@ -26,11 +28,14 @@ public final class FirstRequestGuard extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
+    public synchronized void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel channel = (Channel) accepted;
         if (waiting.size() >= settings.maxConnections()) {
-            channel.unsafe().closeForcibly();
-            return;
+            Channel oldest = waiting.firstEntry().getKey();
+            release(oldest);
+            if (oldest.isOpen()) {
+                oldest.close();
+            }
         }
         Runnable close = channel::close;
         waiting.put(
@@ -44,7 +49,7 @@ public final class FirstRequestGuard extends ChannelInboundHandlerAdapter {
         release(((ConnectionBase) request.connection()).channel());
     }
 
-    private void release(Channel channel) {
+    private synchronized void release(Channel channel) {
         if (waiting.remove(channel) instanceof ScheduledFuture<?> timer) {
             timer.cancel(false);
         }
