@@ -104,7 +104,7 @@ class ControllerRolesTest {
             Map.entry("IngressStatusController", List.of("system:controller:ingress-status-controller")),
             Map.entry("IngressCertificateController", List.of("system:controller:ingress-certificate-controller")),
             Map.entry("GatewayController", List.of("system:controller:gateway-controller")),
-            Map.entry("GatewayProxy", List.of("system:node")),
+            Map.entry("NodeProxy", List.of("system:node")),
             Map.entry("ServiceAllocationRepairer", List.of("system:controller:service-ip-repair-controller")),
             Map.entry("ServiceCidrController", List.of("system:controller:service-cidrs-controller")),
             Map.entry("RolloutGuard", List.of("system:controller:rollout-guard")),

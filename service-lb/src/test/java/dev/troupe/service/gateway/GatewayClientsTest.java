@@ -22,9 +22,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What keeps the clients of a Gateway from what is not theirs: other sites and other Gateways. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ResourceLock(GatewayCluster.PORTS)
 final class GatewayClientsTest {
     private final GatewayCluster cluster = new GatewayCluster();
     private final Vertx vertx = EventLoops.start(1);

@@ -34,6 +34,9 @@ import org.awaitility.core.ThrowingRunnable;
 
 /** A cluster in memory with the controller, a node on the loopback address, and the class {@code troupe}. */
 final class GatewayCluster implements AutoCloseable {
+    /** Why classes that start a proxy take turns: two proxies of one user would share a port. */
+    static final String PORTS = "the Gateways of all these clusters get the same ports";
+
     static final ResourceKey NODE = ResourceKey.clusterScoped(Resources.NODES, "first");
     private static final JsonMapper RELAXED = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)

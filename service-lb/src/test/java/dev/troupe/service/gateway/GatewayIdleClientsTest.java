@@ -17,8 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** It has a proxy of its own: on a busy machine, the short time limit would close the connections of other tests. */
+@ResourceLock(GatewayCluster.PORTS)
 final class GatewayIdleClientsTest {
     private final GatewayCluster cluster = new GatewayCluster();
     private final Vertx vertx = EventLoops.start(1);

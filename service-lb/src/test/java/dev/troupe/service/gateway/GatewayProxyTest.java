@@ -41,9 +41,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The controller and a node's proxy together, with real clients and pods. Each test has a Gateway of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ResourceLock(GatewayCluster.PORTS)
 final class GatewayProxyTest {
     private static final String HTTP = "{name: 'http', port: 8080, protocol: 'HTTP'}";
 

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual requests of a client with HTTP/2. Pods answer with the target and the cookie that they got. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ResourceLock(GatewayCluster.PORTS)
 final class GatewayRequestsTest {
     private final GatewayCluster cluster = new GatewayCluster();
     private final Vertx vertx = EventLoops.start(1);

@@ -19,8 +19,10 @@ import java.time.InstantSource;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A real ACME server validates a listener's host through the Gateway's own HTTP port. */
+@ResourceLock(GatewayCluster.PORTS)
 final class ITGatewayAcme {
     private static final String HOST = "shop.example.com";
 

@@ -166,6 +166,7 @@ final class IngressCluster implements AutoCloseable {
         ObjectNode secret = object("v1", "Secret", name);
         secret.putObject("data").put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
         objects.put(secret);
+        settle();
     }
 
     /**

@@ -58,6 +58,7 @@ public final class ActorTime extends AbstractScheduler {
     /** The configuration of a system whose time is manual. */
     public static Config config() {
         return ConfigFactory.parseString("pekko.scheduler.implementation = \"" + ActorTime.class.getName() + "\"\n"
+                        + "pekko.logger-startup-timeout = 1m\n"
                         + "pekko.actor.default-dispatcher.executor = \"" + CountedExecutor.class.getName() + "\"\n"
                         + "pekko.actor.internal-dispatcher.executor = \"" + CountedExecutor.class.getName() + '"')
                 .withFallback(ConfigFactory.load());

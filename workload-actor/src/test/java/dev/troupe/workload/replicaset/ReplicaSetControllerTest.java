@@ -67,9 +67,9 @@ class ReplicaSetControllerTest {
             assertThat(owner.controller()).isTrue();
             assertThat(owner.blocksDeletion()).isTrue();
         });
-        assertThat(events.messages("SuccessfulCreate"))
+        await().untilAsserted(() -> assertThat(events.messages("SuccessfulCreate"))
                 .hasSize(3)
-                .contains("Created pod: " + pod.key().name());
+                .contains("Created pod: " + pod.key().name()));
         awaitStatus(
                 web, "{\"replicas\":3,\"fullyLabeledReplicas\":3,\"terminatingReplicas\":0,\"observedGeneration\":1}");
     }
@@ -129,9 +129,9 @@ class ReplicaSetControllerTest {
         scale(web, 1);
         awaitPods(1);
         assertThat(pods().getFirst().key()).isEqualTo(kept);
-        assertThat(events.messages("SuccessfulDelete"))
+        await().untilAsserted(() -> assertThat(events.messages("SuccessfulDelete"))
                 .hasSize(2)
-                .allMatch(text -> text.startsWith("Deleted pod: web-"));
+                .allMatch(text -> text.startsWith("Deleted pod: web-")));
     }
 
     @Test
@@ -146,7 +146,8 @@ class ReplicaSetControllerTest {
                 .extracting(owner -> owner.uid())
                 .containsExactly(cluster.existing(web).header().uid());
         assertThat(cluster.existing(other).header().owners()).isEmpty();
-        assertThat(events.messages("SuccessfulCreate")).hasSize(1);
+        await().untilAsserted(
+                        () -> assertThat(events.messages("SuccessfulCreate")).hasSize(1));
     }
 
     @Test
@@ -210,7 +211,8 @@ class ReplicaSetControllerTest {
             clock.advance(Duration.ofMillis(100));
             assertThat(status(web).path("readyReplicas").asInt()).isEqualTo(120);
         });
-        assertThat(events.messages("SuccessfulCreate")).hasSize(120);
+        await().untilAsserted(
+                        () -> assertThat(events.messages("SuccessfulCreate")).hasSize(120));
     }
 
     @Test
