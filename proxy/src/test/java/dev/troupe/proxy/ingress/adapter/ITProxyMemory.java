@@ -128,7 +128,12 @@ final class ITProxyMemory {
                 .atMost(TIMEOUT)
                 .failFast(() -> !proxy.isAlive())
                 .ignoreExceptions()
-                .untilAsserted(this::visit);
+                .untilAsserted(this::connectBystander);
+    }
+
+    /** The first attempt can meet a pooled connection to the pod of the previous test. */
+    private void connectBystander() throws IOException {
+        visit();
         bystander = send("GET / HTTP/1.1\r\nHost: good\r\n" + UPGRADE);
         BufferedReader head =
                 new BufferedReader(new InputStreamReader(bystander.getInputStream(), StandardCharsets.UTF_8));
