@@ -74,7 +74,7 @@ final class ITProxyMemory {
     /** Vert.x closes a client to which nothing refers. */
     private final List<Object> clients = new ArrayList<>();
 
-    private Socket bystander;
+    private Socket bystander = new Socket();
 
     @BeforeAll
     static void startProxy() throws IOException {
@@ -156,7 +156,6 @@ final class ITProxyMemory {
 
     @AfterEach
     void stop() throws Exception {
-
         vertx.close().await();
         assertThat(log()).doesNotContain("OutOf", "LEAK", "ERROR");
         bystander.close();
