@@ -13,6 +13,8 @@ columns:
 - {name: Node, path: /spec/nodeName, type: string, description: The node that has the copy.}
 - {name: Phase, path: /status/phase, type: string, description: The state of the copy.}
 - {name: Content, path: /status/contentTime, type: string, description: The moment that the copy shows.}
+- {name: Copied, path: /status/copiedBytes, type: integer, description: How many bytes the transfer has done.}
+- {name: Total, path: /status/totalBytes, type: integer, description: How many bytes the transfer has.}
 - {name: Message, path: /status/message, type: string, description: The cause of the last failure.}
 code:
   validation: dev.troupe.api.validation.storage.VolumeCopyValidation
@@ -35,6 +37,8 @@ types:
   - {name: pooled, type: boolean, description: Whether the installed volume lies in the node's pool.}
   - {name: purpose, type: string, required: true, description: "Snapshot, Standby, Backup, Move, New, Revert or Former."}
   - {name: source, type: dev.troupe.v1.VolumeCopySource, description: Where the content comes from. Without it the node must have the content already.}
+  - {name: unit, type: string, description: The copies of one node and purpose that have the same unit show one instant.}
+  - {name: unitSize, type: integer, description: How many copies the unit has. The node waits for all of them.}
   - {name: volumeName, type: string, description: The PersistentVolume to which the copy belongs.}
 - name: dev.troupe.v1.VolumeCopySource
   description: A volume or a copy on a node, or a backup.
@@ -49,6 +53,7 @@ types:
   - {name: contentTime, type: string, description: "The moment that the copy shows, in RFC 3339. The copy of a running volume for a move has none."}
   - {name: copiedBytes, type: long, description: How much of totalBytes the transfer has done.}
   - {name: message, type: string, description: The cause of the last failure. The node tries again.}
+  - {name: pauseMillis, type: long, description: For how long the last copy has held the writes of a volume that cannot be copied in an instant.}
   - {name: phase, type: string, description: "Copying, Ready, Installed, Lost or Discarded."}
   - {name: sizeBytes, type: long, description: The size of the copy's file.}
   - {name: totalBytes, type: long, description: How much the current or last transfer has to compare.}

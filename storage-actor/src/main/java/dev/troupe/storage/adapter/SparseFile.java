@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.foreign.Arena;
@@ -19,8 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An open file with holes, as a row of blocks. Beyond its end it reads as zeros. For one thread. */
-public final class SparseFile implements AutoCloseable {
-    public static final int BLOCK_BYTES = 64 * 1024;
+public final class SparseFile implements VolumeBlocks {
 
     private static final byte[] ZEROS = new byte[BLOCK_BYTES];
     private static final int O_RDWR = 2;
@@ -82,6 +82,7 @@ public final class SparseFile implements AutoCloseable {
         return Arrays.equals(block, ZEROS);
     }
 
+    @Override
     public long length() throws IOException {
         return file.length();
     }
@@ -90,6 +91,7 @@ public final class SparseFile implements AutoCloseable {
         file.setLength(bytes);
     }
 
+    @Override
     public void get(int index, byte[] block) throws IOException {
         file.seek((long) index * BLOCK_BYTES);
         int filled = 0;
@@ -121,6 +123,7 @@ public final class SparseFile implements AutoCloseable {
     }
 
     /** The blocks that are no holes. */
+    @Override
     public BitSet data() throws IOException {
         BitSet blocks = new BitSet();
         for (long start = seek(0, SEEK_DATA); start >= 0; ) {

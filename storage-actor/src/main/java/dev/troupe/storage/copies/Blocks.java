@@ -1,6 +1,6 @@
 package dev.troupe.storage.copies;
 
-import static dev.troupe.storage.adapter.SparseFile.BLOCK_BYTES;
+import static dev.troupe.protocol.volume.copy.VolumeBlocks.BLOCK_BYTES;
 
 import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.SparseFile;

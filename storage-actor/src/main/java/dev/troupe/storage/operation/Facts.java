@@ -7,14 +7,13 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,44 +106,12 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
                 .filter(copy -> isReady(copy.node()));
     }
 
-    /** The pods that use or want one of these claims, which are of one namespace. */
     List<StoredObject> pods(List<LocalClaim> claims) {
-        return allPods(claims).stream().filter(pod -> !hasEnded(pod)).toList();
+        return new ClaimUsers(feed).pods(claims);
     }
 
-    private List<StoredObject> allPods(List<LocalClaim> claims) {
-        if (claims.isEmpty()) {
-            return List.of();
-        }
-        List<ResourceKey> keys =
-                claims.stream().map(claim -> claim.claim().key()).toList();
-        return feed
-                .list(FeedFilter.of(Resources.PODS).inNamespace(keys.getFirst().namespace()))
-                .objects()
-                .stream()
-                .filter(PodClaims::mayExist)
-                .filter(pod -> LocalClaim.claimsOf(pod).stream().anyMatch(keys::contains))
-                .toList();
-    }
-
-    private static boolean hasEnded(StoredObject pod) {
-        return pod.asPod().status().isFinished()
-                || (pod.header().terminating() && pod.metadata().deletionGracePeriodSeconds() == 0);
-    }
-
-    /** The claim, and then all that pods tie to the same node. A pod that is being deleted stands for its successor. */
     List<LocalClaim> group(LocalClaim first) {
-        Map<String, LocalClaim> group = new LinkedHashMap<>(Map.of(first.volumeName(), first));
-        int known = 0;
-        while (known < group.size()) {
-            known = group.size();
-            for (StoredObject pod : allPods(List.copyOf(group.values()))) {
-                if (!hasEnded(pod) || pod.header().terminating()) {
-                    LocalClaim.ofPod(feed, pod).forEach(claim -> group.putIfAbsent(claim.volumeName(), claim));
-                }
-            }
-        }
-        return List.copyOf(group.values());
+        return new ClaimUsers(feed).group(first);
     }
 
     /** The operation that has started on the volume, and has not let go of it. */

@@ -6,6 +6,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.operation.LocalClaim;
@@ -58,6 +59,15 @@ record NodeChoice(String node, String obstacle) {
                         .thenComparing(name -> VolumeOperation.name("", seed, name)))
                 .map(name -> new NodeChoice(name, ""))
                 .orElseGet(() -> new NodeChoice("", explain(obstacles, only)));
+    }
+
+    /** A node with a standby copy needs only the last changes. */
+    static NodeChoice forMove(Facts facts, VolumeOperation operation, List<LocalClaim> group, String only) {
+        List<String> prepared = group.stream()
+                .flatMap(claim -> facts.standbys(claim.volumeName()).stream())
+                .map(VolumeCopy::node)
+                .toList();
+        return of(facts, group, only, prepared);
     }
 
     private static String explain(Map<String, String> obstacles, String only) {

@@ -106,7 +106,7 @@ final class OperationStart {
         }
         List<String> elsewhere = nodesOfOthers();
         String only = asked.isEmpty() && !elsewhere.isEmpty() ? elsewhere.getFirst() : asked;
-        NodeChoice choice = NodeChoice.of(facts, group, only, List.of());
+        NodeChoice choice = NodeChoice.forMove(facts, operation, group, only);
         if (choice.node().isEmpty()) {
             return fail(choice.obstacle());
         }

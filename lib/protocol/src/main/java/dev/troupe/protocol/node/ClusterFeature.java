@@ -43,7 +43,10 @@ public enum ClusterFeature {
     /** Guarded rollouts, and restarts for changed ConfigMaps and Secrets. */
     ROLLOUT_GUARD(4),
     /** Snapshots, moves, standby copies and backups of local volumes. */
-    VOLUME_COPIES(4);
+    VOLUME_COPIES(4),
+
+    /** Copying and replacing the volumes of a pod together, and the pool as the default. */
+    VOLUME_UNITS(5);
 
     private final int since;
 

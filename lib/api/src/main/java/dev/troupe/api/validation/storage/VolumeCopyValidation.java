@@ -36,6 +36,7 @@ public final class VolumeCopyValidation implements KindValidation {
             errors.required(Path.SPEC.child("volumeName"));
         }
         errors.nonNegative(Path.SPEC, spec, "intervalSeconds");
+        errors.nonNegative(Path.SPEC, spec, "unitSize");
         names(spec, Path.SPEC, List.of("nodeName", "volumeName"), errors);
         List<String> ofSource = List.of("nodeName", "volumeName", "copyName", "backup");
         names(Fields.object(spec, "source"), Path.SPEC.child("source"), ofSource, errors);

@@ -124,6 +124,20 @@ public record VolumeCopy(JsonNode tree) {
         return Duration.ofSeconds(tree.path("spec").path("intervalSeconds").asLong());
     }
 
+    /** The copies of one node and purpose that have the same unit show one instant. Empty for a copy that stands alone. */
+    public String unit() {
+        return spec("unit");
+    }
+
+    public int unitSize() {
+        return unit().isEmpty() ? 1 : tree.path("spec").path("unitSize").asInt();
+    }
+
+    /** For how long the last copy has held the writes of a volume that cannot be copied in an instant; otherwise zero. */
+    public Duration pause() {
+        return Duration.ofMillis(tree.path("status").path("pauseMillis").asLong());
+    }
+
     public boolean isPooled() {
         return tree.path("spec").path("pooled").asBoolean();
     }

@@ -1,0 +1,55 @@
+package dev.troupe.protocol.volume.operation;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.PodClaims;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Which pods use local claims, and which claims they tie together. */
+public record ClaimUsers(ChangeFeed feed) {
+
+    /** The pods that use or want one of these claims, which are of one namespace. */
+    public List<StoredObject> pods(List<LocalClaim> claims) {
+        return allPods(claims).stream().filter(pod -> !hasEnded(pod)).toList();
+    }
+
+    private List<StoredObject> allPods(List<LocalClaim> claims) {
+        if (claims.isEmpty()) {
+            return List.of();
+        }
+        List<ResourceKey> keys =
+                claims.stream().map(claim -> claim.claim().key()).toList();
+        return feed
+                .list(FeedFilter.of(Resources.PODS).inNamespace(keys.getFirst().namespace()))
+                .objects()
+                .stream()
+                .filter(PodClaims::mayExist)
+                .filter(pod -> LocalClaim.claimsOf(pod).stream().anyMatch(keys::contains))
+                .toList();
+    }
+
+    private static boolean hasEnded(StoredObject pod) {
+        return pod.asPod().status().isFinished()
+                || (pod.header().terminating() && pod.metadata().deletionGracePeriodSeconds() == 0);
+    }
+
+    /** The claim, and then all that pods tie to the same node. A pod that is being deleted stands for its successor. */
+    public List<LocalClaim> group(LocalClaim first) {
+        Map<String, LocalClaim> group = new LinkedHashMap<>(Map.of(first.volumeName(), first));
+        int known = 0;
+        while (known < group.size()) {
+            known = group.size();
+            for (StoredObject pod : allPods(List.copyOf(group.values()))) {
+                if (!hasEnded(pod) || pod.header().terminating()) {
+                    LocalClaim.ofPod(feed, pod).forEach(claim -> group.putIfAbsent(claim.volumeName(), claim));
+                }
+            }
+        }
+        return List.copyOf(group.values());
+    }
+}
