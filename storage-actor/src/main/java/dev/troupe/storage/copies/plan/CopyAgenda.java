@@ -1,0 +1,119 @@
+package dev.troupe.storage.copies.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Install;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Which units of a node's orders have their turn. No order is in two attempts at once. For one thread. */
+public final class CopyAgenda {
+
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+
+    /** So often the last transfer of a move is repeated at once, because pods wait for it. */
+    private static final int URGENT_ATTEMPTS = 100;
+
+    /** Snapshots and deletions do not wait behind long transfers, and an installation waits for nothing. */
+    private enum Lane {
+        INSTALLATION(Integer.MAX_VALUE),
+        QUICK(8),
+        TRANSFER(8),
+        BACKUP(1);
+
+        private final int width;
+
+        Lane(int width) {
+            this.width = width;
+        }
+
+        static Lane of(VolumeCopy copy) {
+            if (copy.install() != Install.NOT_YET && copy.purpose() != Purpose.NEW) {
+                return INSTALLATION;
+            }
+            return copy.isToBeDiscarded()
+                    ? QUICK
+                    : switch (copy.purpose()) {
+                        case SNAPSHOT, FORMER -> QUICK;
+                        case STANDBY, MOVE, NEW, REVERT -> TRANSFER;
+                        case BACKUP -> BACKUP;
+                    };
+        }
+    }
+
+    /** @param failures how many attempts in a row have failed */
+    private record Known(Instant due, int failures) {}
+
+    /** By the specs of a unit's members, so that a change makes it due. */
+    private final Map<Map<String, JsonNode>, Known> known = new HashMap<>();
+
+    private final Map<Set<String>, Lane> running = new HashMap<>();
+
+    /** An order that is discarded or installed leaves its unit, which then waits. */
+    public static List<List<VolumeCopy>> units(List<VolumeCopy> orders) {
+        Map<String, List<VolumeCopy>> units = new TreeMap<>();
+        for (VolumeCopy copy : orders) {
+            boolean isAlone = copy.unit().isEmpty() || copy.isToBeDiscarded() || copy.install() != Install.NOT_YET;
+            String key = isAlone ? copy.name() : copy.purpose() + "/" + copy.sourceNode() + "/" + copy.unit();
+            units.computeIfAbsent(key, _ -> new ArrayList<>()).add(copy);
+        }
+        return List.copyOf(units.values());
+    }
+
+    /** By the names of the orders. */
+    public static Map<String, JsonNode> specs(List<VolumeCopy> unit) {
+        return unit.stream()
+                .collect(Collectors.toMap(VolumeCopy::name, copy -> copy.tree().path("spec")));
+    }
+
+    /** The units for which an attempt begins now. Those that have waited longest come first. */
+    public List<List<VolumeCopy>> begin(List<VolumeCopy> orders, Instant now) {
+        List<List<VolumeCopy>> units = units(orders);
+        known.keySet().retainAll(units.stream().map(CopyAgenda::specs).collect(Collectors.toSet()));
+        Function<List<VolumeCopy>, Instant> due = unit ->
+                known.computeIfAbsent(specs(unit), _ -> new Known(now, 0)).due();
+        List<List<VolumeCopy>> begun = new ArrayList<>();
+        for (List<VolumeCopy> unit : units.stream()
+                .filter(each -> !due.apply(each).isAfter(now))
+                .sorted(Comparator.comparing(due))
+                .toList()) {
+            Lane lane = Lane.of(unit.getFirst());
+            if (Collections.frequency(running.values(), lane) < lane.width && reserve(unit)) {
+                begun.add(unit);
+            }
+        }
+        return begun;
+    }
+
+    /** Begins an attempt out of turn, unless one of the orders is in another. */
+    public boolean reserve(List<VolumeCopy> unit) {
+        Set<String> names = specs(unit).keySet();
+        return running.keySet().stream().allMatch(other -> Collections.disjoint(other, names))
+                && running.put(names, Lane.of(unit.getFirst())) == null;
+    }
+
+    public void succeeded(List<VolumeCopy> unit, Instant due) {
+        running.remove(specs(unit).keySet());
+        known.replace(specs(unit), new Known(due, 0));
+    }
+
+    public void failed(List<VolumeCopy> unit, Instant now) {
+        running.remove(specs(unit).keySet());
+        known.computeIfPresent(specs(unit), (_, last) -> {
+            boolean isUrgent = unit.getFirst().install() == Install.LATEST && last.failures() < URGENT_ATTEMPTS;
+            long seconds = isUrgent ? 0 : Math.min(1L << Math.min(last.failures(), 6), MAX_PAUSE.toSeconds());
+            return new Known(now.plusSeconds(seconds), last.failures() + 1);
+        });
+    }
+}
