@@ -2,103 +2,130 @@ package dev.troupe.storage;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.copies.Blocks;
 import dev.troupe.storage.copies.CopyPool;
+import dev.troupe.storage.copies.PoolFolder;
+import dev.troupe.storage.port.VolumeImages;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the files of volumes lie: in the folder of images, or in the pool. For one in the pool, the former has an empty folder, so that
- * a release without pools fails to mount the volume and does not create it anew. The caller holds the volume's lock.
+ * Where the files of volumes lie: in the folder of images, or in a pool. For one in a pool, the former has an empty folder, so that
+ * a release without that pool fails to mount the volume and does not create it anew. The caller holds the volume's lock.
  */
 final class ImageFiles {
+
     private static final Logger LOG = LoggerFactory.getLogger(ImageFiles.class);
-    private static final List<String> ENDINGS = List.of("", ".new", ".grows", ".grows.partial");
+    private static final String DRAFT = ".new";
+    private static final List<String> ENDINGS = List.of("", DRAFT, ".grows", ".grows.partial");
 
     private final Path images;
     private final CopyPool pool;
+    private final VolumeImages devices;
 
-    ImageFiles(Path images, CopyPool pool) {
+    ImageFiles(Path images, CopyPool pool, VolumeImages devices) {
         this.images = images;
         this.pool = pool;
+        this.devices = devices;
     }
 
-    /** The volume's file, which may be missing. A plain file counts even if the pool has one too. */
+    /** The volume's file, which may be missing. If a crash has left two, the plain one counts, and then that of the older pool. */
     Path find(String name) throws IOException {
         Path plain = images.resolve(name);
-        return !Files.isRegularFile(plain) && mayBePooled(name) && Files.exists(pooled(name)) ? pooled(name) : plain;
+        return Files.isRegularFile(plain)
+                ? plain
+                : pooled(name).stream().filter(Files::exists).findFirst().orElse(plain);
     }
 
-    /** A crash can leave a volume in the pool without its folder. But a broken pool must not stop other volumes. */
-    private boolean mayBePooled(String name) {
-        return pool.hasFile() && (Files.isDirectory(images.resolve(name)) || hasPool(name));
+    /** A crash can leave a volume in a pool without its folder. But a broken pool must not stop other volumes. */
+    private List<Path> pooled(String name) throws IOException {
+        List<Path> files = new ArrayList<>();
+        IOException failure = null;
+        for (PoolFolder each : pool.existing()) {
+            try {
+                files.add(in(each, name));
+            } catch (IOException e) {
+                LOG.warn("cannot look for volume {} in the pool: {}", name, Failures.text(e));
+                failure = e;
+            }
+        }
+        if (failure != null
+                && Files.isDirectory(images.resolve(name))
+                && files.stream().noneMatch(Files::exists)) {
+            throw failure;
+        }
+        return files;
+    }
+
+    private static Path in(PoolFolder pool, String name) throws IOException {
+        return ImagePaths.in(pool.open().resolve("volumes"), name);
     }
 
     boolean isPooled(String name) throws IOException {
         return !find(name).startsWith(images);
     }
 
-    private Path pooled(String name) throws IOException {
-        return pool.open().resolve("volumes").resolve(name);
+    /** Where a volume should lie. It works without the pool too. */
+    private Path wanted(String name, boolean wantsPool) throws IOException {
+        DurableFiles.createDirectories(images);
+        try {
+            if (wantsPool && pool.best().takesVolumes()) {
+                return in(pool.best(), name);
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot use the pool for volume {}: {}", name, Failures.text(e));
+        }
+        return images.resolve(name);
     }
 
     /** The file for a volume that has none. */
     Path forNew(String name, boolean wantsPool) throws IOException {
-        DurableFiles.createDirectories(images);
-        Path plain = images.resolve(name);
-        if (wantsPool && hasPool(name)) {
-            DurableFiles.createDirectories(plain);
-            return pooled(name);
+        Path file = wanted(name, wantsPool);
+        if (file.startsWith(images)) {
+            Files.deleteIfExists(file);
+        } else {
+            DurableFiles.createDirectories(images.resolve(name));
         }
-        Files.deleteIfExists(plain);
-        return plain;
+        return ImagePaths.prepare(file);
     }
 
-    /** A volume works without the pool too. */
-    private boolean hasPool(String name) {
-        try {
-            pool.open();
-            return pool.hasFile();
-        } catch (IOException e) {
-            LOG.warn("cannot use the pool for volume {}: {}", name, Failures.text(e));
-            return false;
-        }
-    }
-
-    /** Moves a volume that is not mounted into the pool. After a failure it stays where it is. */
-    void adopt(String name) throws IOException {
-        Path plain = images.resolve(name);
-        if (Files.isRegularFile(plain) && !Files.exists(images.resolve(name + ".grows")) && hasPool(name)) {
-            Path draft = VolumeGrowth.draft(pooled(name));
+    /** Moves a volume that is not mounted into the best pool, or out of the Btrfs pool. If it cannot be copied, it stays. */
+    void relocate(String name, boolean wantsPool) throws IOException {
+        Path file = find(name);
+        Path target = wanted(name, wantsPool);
+        if (wantsPool ? !target.equals(file) && !target.startsWith(images) : ImagePaths.isInBtrfsPool(file)) {
+            Path draft = ImagePaths.sibling(target, name + DRAFT);
+            LOG.info("copying volume {} to {}; its pods start afterwards", name, target);
             try {
-                Blocks.copy(plain, draft, pool);
-                DurableFiles.rename(draft, pooled(name));
+                devices.awaitRelease(file);
+                Blocks.copy(file, draft, pool);
             } catch (IOException e) {
-                LOG.warn("volume {} stays outside the pool: {}", name, Failures.text(e));
-                Files.deleteIfExists(draft);
+                LOG.warn("volume {} stays in {}: {}", name, file, Failures.text(e));
+                ImagePaths.delete(draft);
                 return;
             }
-            Files.delete(plain);
-        }
-        if (isPooled(name)) {
-            DurableFiles.createDirectories(plain);
+            rename(draft, name);
+        } else if (!file.startsWith(images)) {
+            DurableFiles.createDirectories(images.resolve(name));
         }
     }
 
     /** Brings a file to where {@link #rename} can give it a volume's name, and returns that place. */
     Path stage(Path file, String name, boolean wantsPool) throws IOException {
-        DurableFiles.createDirectories(images);
-        Path draft = VolumeGrowth.draft(wantsPool && hasPool(name) ? pooled(name) : images.resolve(name));
-        Files.deleteIfExists(draft);
+        Path draft = ImagePaths.sibling(wanted(name, wantsPool), name + DRAFT);
+        ImagePaths.delete(draft);
         try {
             Files.createLink(draft, file);
-        } catch (FileSystemException otherFileSystem) {
+        } catch (FileSystemException otherFileSystemOrSubvolume) {
             Blocks.copy(file, draft, pool);
         }
         return draft;
@@ -107,35 +134,44 @@ final class ImageFiles {
     /** Gives a file the name of a volume, in its own folder, and removes any other file of that volume. */
     void rename(Path file, String name) throws IOException {
         Path plain = images.resolve(name);
-        Path target = file.resolveSibling(name);
+        Path target = ImagePaths.sibling(file, name);
         if (Files.isDirectory(plain) && target.equals(plain)) {
             Files.delete(plain);
         }
-        DurableFiles.rename(file, target);
-        if (!target.equals(plain)) {
-            Files.deleteIfExists(plain);
-            DurableFiles.createDirectories(plain);
-        } else if (mayBePooled(name)) {
-            Files.deleteIfExists(pooled(name));
+        ImagePaths.rename(file, target);
+        for (Path other : places(name)) {
+            if (!other.equals(target) && Files.isRegularFile(other)) {
+                delete(other, name);
+            }
         }
+        if (!target.equals(plain)) {
+            DurableFiles.createDirectories(plain);
+        }
+    }
+
+    private List<Path> places(String name) throws IOException {
+        return Stream.concat(pooled(name).stream(), Stream.of(images.resolve(name)))
+                .toList();
     }
 
     /** The volume's file, or what a crash has left of it. */
     Optional<Path> any(String name) throws IOException {
         Path file = find(name);
         return ENDINGS.stream()
-                .map(ending -> file.resolveSibling(name + ending))
+                .map(ending -> ImagePaths.sibling(file, name + ending))
                 .filter(Files::exists)
                 .findFirst();
     }
 
     void delete(String name) throws IOException {
-        boolean mayBePooled = mayBePooled(name);
+        for (Path file : places(name)) {
+            delete(file, name);
+        }
+    }
+
+    private static void delete(Path file, String name) throws IOException {
         for (String ending : ENDINGS) {
-            if (mayBePooled) {
-                Files.deleteIfExists(pooled(name + ending));
-            }
-            Files.deleteIfExists(images.resolve(name + ending));
+            ImagePaths.delete(ImagePaths.sibling(file, name + ending));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.storage;
 
 import dev.troupe.host.file.MountPoint;
+import dev.troupe.storage.adapter.ImagePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,14 @@ public record LocalVolumeFiles(Path state) {
         return copies().resolve("pool.img");
     }
 
+    public Path btrfsPool() {
+        return state.resolve(ImagePaths.BTRFS_POOL);
+    }
+
+    public Path btrfsPoolFile() {
+        return copies().resolve("btrfs.img");
+    }
+
     /** Copies that become volumes outside the pool, and those that an administrator imports. */
     public Path arrivals() {
         return state.resolve("volume-arrivals");
@@ -56,6 +65,8 @@ public record LocalVolumeFiles(Path state) {
             }
         }
         if (Files.exists(poolFile())
+                || Files.exists(btrfsPoolFile())
+                || !entries(btrfsPool()).isEmpty()
                 || !entries(copies().resolve("pool/copies")).isEmpty()) {
             contents.add(copies());
         }

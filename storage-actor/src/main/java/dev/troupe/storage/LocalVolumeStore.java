@@ -56,12 +56,12 @@ final class LocalVolumeStore {
         LocalVolumeFiles places = new LocalVolumeFiles(state);
         this.folders = places.folders();
         this.imageFolder = places.images();
-        this.images = new ImageFiles(imageFolder, pool);
+        this.images = new ImageFiles(imageFolder, pool, host.images());
         this.pool = pool;
         this.policies = places.policies();
         this.mounts = host.mounts();
         this.files = host.images();
-        this.growth = new VolumeGrowth(files, clock);
+        this.growth = new VolumeGrowth(files, imageFolder, clock);
     }
 
     /** A volume that only this thread changes. */
@@ -76,6 +76,10 @@ final class LocalVolumeStore {
 
     CopyPool pool() {
         return pool;
+    }
+
+    boolean isHeld(String volume) {
+        return locks.containsKey(volume);
     }
 
     Held hold(String volume) {
@@ -141,8 +145,11 @@ final class LocalVolumeStore {
         if (!exists(volume)) {
             return images.forNew(name, volume.wantsPool());
         }
-        if (volume.wantsPool() && files.device(images.find(name)).isEmpty()) {
-            images.adopt(name);
+        Path folder = folders.resolve(name);
+        if (volume.isBlock()
+                ? files.device(images.find(name)).isEmpty()
+                : !mounts.below(folder).contains(folder)) {
+            images.relocate(name, volume.wantsPool());
         }
         return images.find(name);
     }
@@ -218,6 +225,7 @@ final class LocalVolumeStore {
         if (isMounted) {
             return new Opened(folder, false);
         }
+        growth.recoverMark(image);
         boolean isTooSmall = growth.isDue(image, volume);
         growth.beforeMount(image, volume);
         files.mount(image, folder);

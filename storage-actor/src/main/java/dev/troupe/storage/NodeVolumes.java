@@ -156,8 +156,10 @@ public final class NodeVolumes implements VolumeManager {
         String uid = pod.getMetadata().getUid();
         VolumeSpec spec = new VolumePlan(pod, objects).volume(volume);
         VolumeSpec source = spec instanceof VolumeSpec.Claimed claimed ? claimed.source() : spec;
-        if (source instanceof VolumeSpec.HostPlace || source instanceof VolumeSpec.NodePath) {
-            // It is checked only once: it may be on a server that has gone since.
+        if (source instanceof VolumeSpec.HostPlace
+                || source instanceof VolumeSpec.NodePath
+                || (source instanceof VolumeSpec.LocalVolume own && local.isHeld(own.volume()))) {
+            // Another check would wait: for a server that may have gone since, or for the end of a copy.
             Optional<Path> checked = mounted.find(uid, spec.name());
             if (checked.isPresent()) {
                 return checked.get();

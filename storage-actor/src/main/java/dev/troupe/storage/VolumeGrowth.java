@@ -43,10 +43,13 @@ final class VolumeGrowth {
     }
 
     private final VolumeImages files;
+    private final Path disk;
     private final InstantSource clock;
     private final Map<Path, Failure> failures = new ConcurrentHashMap<>();
 
-    VolumeGrowth(VolumeImages files, InstantSource clock) {
+    /** @param disk a folder of the node's disk, whose free space the pool does not show */
+    VolumeGrowth(VolumeImages files, Path disk, InstantSource clock) {
+        this.disk = disk;
         this.files = files;
         this.clock = clock;
     }
@@ -59,6 +62,13 @@ final class VolumeGrowth {
     /** Exists while the file may be larger than its file system or device. */
     private static Path mark(Path image) {
         return image.resolveSibling(image.getFileName() + ".grows");
+    }
+
+    /** A copy or backup has the file without its mark, so the superblock of a file system that is not mounted decides. */
+    void recoverMark(Path image) throws IOException {
+        if (!Files.exists(mark(image)) && !files.fillsFile(image)) {
+            DurableFiles.write(mark(image), DurableFiles.Access.PRIVATE, "");
+        }
     }
 
     /** Compares with the request itself, because earlier releases have not rounded it up. */
@@ -147,7 +157,7 @@ final class VolumeGrowth {
     private void growInPlace(Path image, VolumeSpec.LocalVolume volume) throws IOException {
         long bytes = ImageSize.of(volume.sizeBytes());
         if (!volume.isBlock()) {
-            requireRoom(image, Math.max(bytes, Files.size(image)) / BYTES_PER_TABLE_BYTE);
+            requireRoom(Math.max(bytes, Files.size(image)) / BYTES_PER_TABLE_BYTE);
         }
         DurableFiles.write(mark(image), DurableFiles.Access.PRIVATE, "");
         files.resize(image, bytes);
@@ -159,7 +169,7 @@ final class VolumeGrowth {
 
     /** Without a mount there is no journal, so only a copy is changed. It leaves some room for the other volumes. */
     private void growCopy(Path image, long bytes) throws IOException {
-        requireRoom(image, files.usedBytes(image) * 5 / 4 + bytes / BYTES_PER_TABLE_BYTE);
+        requireRoom(files.usedBytes(image) * 5 / 4 + bytes / BYTES_PER_TABLE_BYTE);
         Path draft = draft(image);
         try {
             files.copy(image, draft, bytes);
@@ -171,8 +181,8 @@ final class VolumeGrowth {
         Files.deleteIfExists(mark(image));
     }
 
-    private static void requireRoom(Path image, long bytes) throws IOException {
-        if (Files.getFileStore(image).getUsableSpace() < bytes) {
+    private void requireRoom(long bytes) throws IOException {
+        if (disk.toFile().getUsableSpace() < bytes) {
             throw new IOException(
                     "the disk of the node needs " + Math.ceilDiv(bytes, 1 << 20) + " MiB of free space for this");
         }

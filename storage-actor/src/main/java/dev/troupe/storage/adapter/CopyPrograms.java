@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
 public final class CopyPrograms {
     /** The shell also thaws if this process dies, because its input ends then. */
     private static final String FREEZE =
-            "trap '' HUP INT TERM PIPE; fsfreeze -f \"$1\" || exit; echo frozen; read -r _; fsfreeze -u \"$1\"";
+            "trap '' HUP INT TERM PIPE; LC_ALL=C fsfreeze -f \"$1\" || exit; echo frozen; read -r _; fsfreeze -u \"$1\"";
 
     private static final List<String> TAR =
             List.of("tar", "--sparse", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*");
@@ -34,12 +33,8 @@ public final class CopyPrograms {
 
     private CopyPrograms() {}
 
-    /**
-     * Makes a copy that shares the file's space. The kernel does that at one instant, also while others write.
-     *
-     * @return false if the two places do not allow it
-     */
-    public static boolean reflink(Path file, Path copy) throws IOException {
+    /** False if the two places do not allow it. */
+    static boolean reflink(Path file, Path copy) throws IOException {
         List<String> command = List.of("cp", "--reflink=always", file.toString(), copy.toString());
         boolean isDone = Subprocess.run(command, "", LoopImages.NO_LIMIT).ok();
         if (!isDone) {
@@ -66,7 +61,7 @@ public final class CopyPrograms {
                 "sync", Files.isDirectory(folderOrDevice) ? "--file-system" : "--", folderOrDevice.toString());
     }
 
-    /** Flushes a file system, and lets its writers wait. */
+    /** Flushes a file system, and lets its writers wait. One that a pod has frozen is left to that pod. */
     public static Hold freeze(Path folder) throws IOException {
         Process shell = Programs.local("sh", "-c", FREEZE, "sh", folder.toString())
                 .redirectErrorStream(true)
@@ -84,6 +79,9 @@ public final class CopyPrograms {
         String said = output.readLine();
         if (!"frozen".equals(said)) {
             thaw.close();
+            if (said != null && said.endsWith("busy")) {
+                return () -> {};
+            }
             throw new IOException("cannot freeze " + folder + ": " + said);
         }
         return thaw;
@@ -131,22 +129,5 @@ public final class CopyPrograms {
             throw new IOException("du failed: " + du.said());
         }
         return 1024 * Long.parseLong(du.output().split("\\s", 2)[0]);
-    }
-
-    /** Creates an XFS file system with reflinks in a sparse file. A small log saves gigabytes on a large disk. */
-    public static void formatPool(Path file, long bytes) throws IOException {
-        new LoopImages().resize(file, bytes);
-        LoopImages.runToEnd(
-                "mkfs.xfs", "-q", "-f", "-m", "reflink=1", "-s", "size=4096", "-l", "size=64m", file.toString());
-    }
-
-    /** Direct input and output keeps the content out of a further cache. Not every disk allows it. */
-    public static void mountPool(Path file, Path folder) throws IOException {
-        LoopImages.runToEnd(
-                "mount", "-t", "xfs", "-o", "loop,discard,nodev,nosuid,noexec", file.toString(), folder.toString());
-        Optional<Path> device = new LoopImages().device(file);
-        if (device.isPresent()) {
-            Subprocess.run("losetup", "--direct-io=on", device.get().toString());
-        }
     }
 }

@@ -7,8 +7,10 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** An ext4 file system in a file, while it is not mounted. */
 record Ext4Image(Path file) {
@@ -38,6 +40,10 @@ record Ext4Image(Path file) {
     /** resize2fs breaks a full file system that it makes thousands of times larger at once. */
     private static final int MAX_FACTOR = 64;
 
+    /** In blocks, with a margin. */
+    private static final int MIN_GROUP_DATA = 100;
+
+    private static final Pattern NUMBER = Pattern.compile("(?m)^([A-Za-z ]+): +([1-9]\\d{0,17})$");
     private static final Pattern SIZE = Pattern.compile("(?ms)^Block count: +(\\d+)$.*^Block size: +(\\d+)$");
 
     /** The size of the file system, which may be less than that of the file. */
@@ -47,6 +53,22 @@ record Ext4Image(Path file) {
             throw new IOException("dumpe2fs does not tell the size of " + file);
         }
         return Long.parseLong(size.group(1)) * Long.parseLong(size.group(2));
+    }
+
+    /** A file system leaves out a last group of blocks that is hardly larger than its own tables. */
+    boolean fillsFile() throws IOException {
+        Map<String, Long> facts = NUMBER.matcher(
+                        Subprocess.run("dumpe2fs", "-h", file.toString()).output())
+                .results()
+                .collect(Collectors.toMap(
+                        line -> line.group(1), line -> Long.valueOf(line.group(2)), (first, _) -> first));
+        long blocks = facts.getOrDefault("Block count", 0L);
+        long groups = blocks / facts.getOrDefault("Blocks per group", 1L);
+        long tables = facts.getOrDefault("Inode blocks per group", 0L)
+                + facts.getOrDefault("Reserved GDT blocks", 0L)
+                + groups / 16;
+        return blocks == 0
+                || Files.size(file) / facts.getOrDefault("Block size", 1L) <= blocks + tables + MIN_GROUP_DATA;
     }
 
     /** Makes the file system as large as the file. A failure may damage it. */

@@ -111,7 +111,22 @@ public final class LoopImages implements VolumeImages {
     /** The kernel removes the loop device with the mount. Space of deleted files returns to the machine. */
     @Override
     public void mount(Path image, Path target) throws IOException {
-        runToEnd("mount", "-t", "ext4", "-o", "loop,discard", image.toString(), target.toString());
+        runToEnd("mount", "-w", "-t", "ext4", "-o", "loop,discard", image.toString(), target.toString());
+        if (ImagePaths.isInBtrfsPool(image)) {
+            bypassCache(image);
+        }
+    }
+
+    /** In a further cache, a commit would wait behind all that was written before it. Not every disk allows direct access. */
+    void bypassCache(Path image) throws IOException {
+        for (Path device : devices(image)) {
+            Subprocess.run("losetup", "--direct-io=on", device.toString());
+        }
+    }
+
+    @Override
+    public boolean fillsFile(Path image) throws IOException {
+        return new Ext4Image(image).fillsFile();
     }
 
     @Override
@@ -192,11 +207,12 @@ public final class LoopImages implements VolumeImages {
     }
 
     /** The kernel removes a device when its last user closes it, for example a program that looks at new disks. */
-    private void awaitRelease(Path image) throws IOException {
+    @Override
+    public void awaitRelease(Path image) throws IOException {
         long end = System.nanoTime() + RELEASE_NANOS;
         for (Optional<Path> device = device(image); device.isPresent(); device = device(image)) {
             if (System.nanoTime() > end) {
-                throw new IOException("cannot change the size of " + image + ": its device " + device.get()
+                throw new IOException("cannot change " + image + ": its device " + device.get()
                         + " is still in use, perhaps by a process with mounts of its own");
             }
             LockSupport.parkNanos(LOOK_NANOS);

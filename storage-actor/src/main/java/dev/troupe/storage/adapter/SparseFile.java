@@ -12,12 +12,9 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** An open file with holes, as a row of blocks. Beyond its end it reads as zeros. For one thread. */
 public final class SparseFile implements VolumeBlocks {
@@ -50,8 +47,11 @@ public final class SparseFile implements VolumeBlocks {
     private static final MethodHandle IOCTL =
             Libc.function("ioctl", 2, FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS));
 
-    /** @param shift its address on the disk minus its offset in the file; null unless other files share it as it is */
-    private record Extent(long start, long end, @Nullable Long shift) {}
+    private static final long HOLE = Long.MIN_VALUE;
+    private static final long UNSHARED = Long.MAX_VALUE;
+
+    /** @param shift its address on the disk minus its offset in the file, if other files share it as it is */
+    private record Extent(long end, long shift) {}
 
     private final Path path;
     private final RandomAccessFile file;
@@ -155,32 +155,20 @@ public final class SparseFile implements VolumeBlocks {
      * @return empty if the file system does not tell where files lie
      */
     public Optional<BitSet> changedSince(SparseFile earlier) {
-        List<Extent> own = extents();
-        List<Extent> other = earlier.extents();
-        if (own == null || other == null) {
-            return Optional.empty();
-        }
-        BitSet blocks = new BitSet();
-        markUnshared(own, other, blocks);
-        markUnshared(other, own, blocks);
-        return Optional.of(blocks);
-    }
-
-    private static void markUnshared(List<Extent> extents, List<Extent> others, BitSet blocks) {
-        int first = 0;
-        for (Extent extent : extents) {
-            while (first < others.size() && others.get(first).end() <= extent.start()) {
-                first++;
-            }
-            long at = extent.start();
-            for (int i = first; i < others.size() && others.get(i).start() < extent.end(); i++) {
-                Extent other = others.get(i);
-                if (extent.shift() != null && extent.shift().equals(other.shift())) {
-                    mark(blocks, at, other.start());
-                    at = other.end();
+        try (Arena arena = Arena.ofConfined()) {
+            Extents own = new Extents(descriptor.number(), arena);
+            Extents other = new Extents(earlier.descriptor.number(), arena);
+            BitSet blocks = new BitSet();
+            for (long at = 0; at < Long.MAX_VALUE; ) {
+                Extent now = own.at(at);
+                Extent before = other.at(at);
+                long end = Math.min(now.end(), before.end());
+                if (now.shift() == UNSHARED || now.shift() != before.shift()) {
+                    mark(blocks, at, end);
                 }
+                at = end;
             }
-            mark(blocks, at, extent.end());
+            return own.hasFailed || other.hasFailed ? Optional.empty() : Optional.of(blocks);
         }
     }
 
@@ -190,34 +178,55 @@ public final class SparseFile implements VolumeBlocks {
         }
     }
 
-    /** In the order of the file, without those that read as zeros. */
-    private @Nullable List<Extent> extents() {
-        List<Extent> extents = new ArrayList<>();
-        int fd = descriptor.number();
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment map = arena.allocate(MAP_BYTES + (long) EXTENTS_AT_ONCE * EXTENT_BYTES, Long.BYTES);
-            for (long next = 0; ; ) {
-                map.set(JAVA_LONG, 0, next);
-                map.set(JAVA_LONG, 8, Long.MAX_VALUE - next);
-                map.set(JAVA_INT, 16, FLAG_SYNC);
-                map.set(JAVA_INT, 24, EXTENTS_AT_ONCE);
-                if (Libc.call((_, state) -> (int) IOCTL.invokeExact(state, fd, FS_IOC_FIEMAP, map)) < 0) {
-                    return null;
+    /** Reads the extents of a file in their order. An old volume has millions. */
+    private static final class Extents {
+
+        private final int fd;
+        private final MemorySegment map;
+        private int index;
+        private int count;
+        private boolean hasMore = true;
+        private boolean hasFailed;
+
+        Extents(int fd, Arena arena) {
+            this.fd = fd;
+            this.map = arena.allocate(MAP_BYTES + (long) EXTENTS_AT_ONCE * EXTENT_BYTES, Long.BYTES);
+        }
+
+        /** The extent or hole at an offset, which is not before the last one. */
+        Extent at(long offset) {
+            for (; index < count || readFrom(offset); index++) {
+                long entry = MAP_BYTES + (long) index * EXTENT_BYTES;
+                long start = map.get(JAVA_LONG, entry);
+                long end = start + map.get(JAVA_LONG, entry + 16);
+                int flags = map.get(JAVA_INT, entry + 40) & ~LAST;
+                if (offset < start) {
+                    return new Extent(start, HOLE);
                 }
-                int count = map.get(JAVA_INT, 20);
-                for (long at = MAP_BYTES; at < MAP_BYTES + (long) count * EXTENT_BYTES; at += EXTENT_BYTES) {
-                    long start = map.get(JAVA_LONG, at);
-                    int flags = map.get(JAVA_INT, at + 40) & ~LAST;
-                    next = start + map.get(JAVA_LONG, at + 16);
-                    if ((flags & UNWRITTEN) == 0) {
-                        extents.add(
-                                new Extent(start, next, flags == SHARED ? map.get(JAVA_LONG, at + 8) - start : null));
-                    }
-                }
-                if (count < EXTENTS_AT_ONCE) {
-                    return extents;
+                if (offset < end) {
+                    return new Extent(
+                            end,
+                            (flags & UNWRITTEN) != 0
+                                    ? HOLE
+                                    : flags == SHARED ? map.get(JAVA_LONG, entry + 8) - start : UNSHARED);
                 }
             }
+            return new Extent(Long.MAX_VALUE, HOLE);
+        }
+
+        private boolean readFrom(long offset) {
+            if (!hasMore) {
+                return false;
+            }
+            map.set(JAVA_LONG, 0, offset);
+            map.set(JAVA_LONG, 8, Long.MAX_VALUE - offset);
+            map.set(JAVA_INT, 16, FLAG_SYNC);
+            map.set(JAVA_INT, 24, EXTENTS_AT_ONCE);
+            hasFailed = Libc.call((_, state) -> (int) IOCTL.invokeExact(state, fd, FS_IOC_FIEMAP, map)) < 0;
+            index = 0;
+            count = hasFailed ? 0 : map.get(JAVA_INT, 20);
+            hasMore = count > 0;
+            return hasMore;
         }
     }
 

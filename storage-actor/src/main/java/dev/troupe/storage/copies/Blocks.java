@@ -2,10 +2,9 @@ package dev.troupe.storage.copies;
 
 import static dev.troupe.protocol.volume.copy.VolumeBlocks.BLOCK_BYTES;
 
-import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.adapter.SparseFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -14,8 +13,8 @@ import java.util.zip.CRC32C;
 
 /** Compares files block by block. */
 public final class Blocks {
-    /** After so many written blocks, the disk's room is checked again. */
-    private static final int BETWEEN_CHECKS = 1024;
+    /** After so many written blocks, they go to the disk, and its room is checked. Other programs would wait behind a large flush. */
+    static final int BETWEEN_CHECKS = 256;
 
     private Blocks() {}
 
@@ -38,7 +37,7 @@ public final class Blocks {
     /** Makes the copy equal to the source by writing what differs, and returns whether it was equal already. */
     public static boolean align(Path source, Path copy, CopyPool pool) throws IOException {
         try (SparseFile from = SparseFile.read(source);
-                SparseFile to = SparseFile.write(copy)) {
+                SparseFile to = SparseFile.write(ImagePaths.prepare(copy))) {
             boolean hadLength = to.length() == from.length();
             to.setLength(from.length());
             BitSet blocks = from.data();
@@ -51,6 +50,7 @@ public final class Blocks {
                 to.get(index, found);
                 if (!Arrays.equals(wanted, found)) {
                     if (written++ % BETWEEN_CHECKS == 0) {
+                        to.force();
                         pool.requireRoom(0);
                     }
                     to.put(index, wanted);
@@ -62,8 +62,7 @@ public final class Blocks {
 
     /** Copies a file that nobody writes, and compares the result. */
     public static void copy(Path source, Path copy, CopyPool pool) throws IOException {
-        Files.deleteIfExists(copy);
-        if (CopyPrograms.reflink(source, copy)) {
+        if (ImagePaths.share(source, copy)) {
             return;
         }
         pool.requireRoom(dataBytes(source));

@@ -1,8 +1,11 @@
 package dev.troupe.storage.copies;
 
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.storage.LocalVolumeFiles;
+import dev.troupe.storage.adapter.ImagePaths;
+import dev.troupe.storage.copies.plan.CopyState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +36,11 @@ public final class CopyFiles {
     }
 
     private Stream<Path> inPool(String name) throws IOException {
-        return pool.exists() ? Stream.of(pool.open().resolve(name)) : Stream.empty();
+        Stream.Builder<Path> folders = Stream.builder();
+        for (PoolFolder each : pool.existing()) {
+            folders.add(each.open().resolve(name));
+        }
+        return folders.build();
     }
 
     /** The newest version of a copy. */
@@ -43,44 +50,104 @@ public final class CopyFiles {
     }
 
     static long version(Path file) {
-        return Long.parseLong(String.valueOf(file.getFileName()));
+        return Long.parseLong(ImagePaths.name(file));
     }
 
-    /** A copy that becomes a volume lies on that volume's file system, so that it need not be copied again. */
-    CopyFolder of(VolumeCopy copy) throws IOException {
+    /**
+     * A copy that becomes a volume lies on that volume's file system, so that it need not be copied again.
+     *
+     * @param source the volume, if it is on this node
+     */
+    CopyFolder of(VolumeCopy copy, Optional<Path> source) throws IOException {
         Optional<CopyFolder> known = find(copy.name());
-        boolean isPooled = switch (copy.purpose()) {
-            case SNAPSHOT, STANDBY -> true;
-            case BACKUP -> copy.isPooled() || pool.hasFile();
-            case MOVE, NEW, REVERT, FORMER -> copy.isPooled();
-        };
-        return known.isPresent()
-                ? known.get()
-                : new CopyFolder((isPooled ? pool.open().resolve("copies") : places.arrivals()).resolve(copy.name()));
+        if (known.isPresent()) {
+            return known.get();
+        }
+        if (!copy.isPooled()
+                && copy.purpose() != VolumeCopy.Purpose.SNAPSHOT
+                && copy.purpose() != VolumeCopy.Purpose.STANDBY) {
+            return new CopyFolder(places.arrivals().resolve(copy.name()));
+        }
+        PoolFolder parent = source.isPresent() ? pool.beside(source.get()) : pool.best();
+        return new CopyFolder(parent.open().resolve("copies").resolve(copy.name()));
     }
 
-    /** The versions that another node reads for its copy. The volume itself has all their data. */
-    CopyFolder outgoing(String copy) throws IOException {
-        return new CopyFolder(pool.open().resolve("outgoing").resolve(copy));
+    /** The versions of a volume that are read for a copy. Those that it has left in another pool are deleted. */
+    CopyFolder outgoing(String copy, Path volume) throws IOException {
+        Path parent = pool.beside(volume).open().resolve("outgoing");
+        for (Path other :
+                inPool("outgoing").filter(each -> !each.equals(parent)).toList()) {
+            new CopyFolder(other.resolve(copy)).delete();
+        }
+        return new CopyFolder(parent.resolve(copy));
     }
 
     List<Path> allOutgoing() throws IOException {
-        Optional<Path> parent = inPool("outgoing").findFirst();
-        return parent.isEmpty() ? List.of() : LocalVolumeFiles.entries(parent.get());
+        return entries(inPool("outgoing"));
     }
 
     /** The folders of all copies, except those that are sent. */
     public List<Path> all() throws IOException {
-        List<Path> all = new ArrayList<>(LocalVolumeFiles.entries(places.arrivals()));
-        for (Path parent : inPool("copies").toList()) {
+        return entries(Stream.concat(Stream.of(places.arrivals()), inPool("copies")));
+    }
+
+    private static List<Path> entries(Stream<Path> parents) throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path parent : parents.toList()) {
             all.addAll(LocalVolumeFiles.entries(parent));
         }
         return all;
     }
 
-    /** A restoration of the cluster can bring an order back. It must not replace or delete the volume again. */
-    boolean isExecuted(VolumeCopy copy) {
-        return Files.exists(executed().resolve(copy.name()));
+    CopyState state(VolumeCopy copy) throws IOException {
+        Path mark = executed().resolve(copy.name());
+        if (Files.exists(mark)) {
+            return Files.readString(mark).equals(ABANDONED) ? new CopyState.Abandoned() : new CopyState.Executed();
+        }
+        finishUnit();
+        Path file = copy.purpose() == VolumeCopy.Purpose.FORMER
+                ? null
+                : file(copy.name()).orElse(null);
+        return file == null ? new CopyState.Absent() : new CopyState.Complete(version(file), Files.size(file));
+    }
+
+    /** Makes the drafts of all copies a version. A record lets the node finish that after a crash, so a unit never shows two instants. */
+    synchronized void complete(List<CopyFolder> unit, long version) throws IOException {
+        finishUnit();
+        StringBuilder record = new StringBuilder().append(version);
+        for (CopyFolder folder : unit) {
+            FileTrees.forceOne(folder.draft());
+            FileTrees.forceOne(folder.path());
+            record.append('\n').append(folder.path().getFileName());
+        }
+        DurableFiles.createDirectories(places.copies());
+        DurableFiles.write(completing(), DurableFiles.Access.PRIVATE, record.toString());
+        finishUnit();
+    }
+
+    synchronized void finishUnit() throws IOException {
+        if (Files.exists(completing())) {
+            List<String> record = Files.readAllLines(completing());
+            for (String copy : record.subList(1, record.size())) {
+                Optional<CopyFolder> folder = find(copy).filter(found -> Files.exists(found.draft()));
+                if (folder.isPresent()) {
+                    folder.get().complete(Long.parseLong(record.getFirst()));
+                }
+            }
+            Files.delete(completing());
+            FileTrees.forceOne(places.copies());
+        }
+    }
+
+    private Path completing() {
+        return places.copies().resolve("completing");
+    }
+
+    void delete(VolumeCopy copy) throws IOException {
+        Optional<CopyFolder> folder = find(copy.name());
+        if (folder.isPresent()) {
+            folder.get().delete();
+        }
     }
 
     void markExecuted(VolumeCopy copy) throws IOException {
@@ -88,14 +155,8 @@ public final class CopyFiles {
         DurableFiles.write(executed().resolve(copy.name()), DurableFiles.Access.PRIVATE, copy.volume());
     }
 
-    /** The volume has stayed on its old node, so what this order has installed here gets stale. */
     void markAbandoned(VolumeCopy copy) throws IOException {
         DurableFiles.write(executed().resolve(copy.name()), DurableFiles.Access.PRIVATE, ABANDONED);
-    }
-
-    boolean isAbandoned(VolumeCopy copy) throws IOException {
-        return isExecuted(copy)
-                && Files.readString(executed().resolve(copy.name())).equals(ABANDONED);
     }
 
     private Path executed() {

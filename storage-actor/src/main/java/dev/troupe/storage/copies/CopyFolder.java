@@ -1,10 +1,9 @@
 package dev.troupe.storage.copies;
 
-import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.LocalVolumeFiles;
+import dev.troupe.storage.adapter.ImagePaths;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -15,17 +14,13 @@ import java.util.Optional;
  * on in the draft.
  */
 record CopyFolder(Path path) {
-    /** The version of a file that pods were writing while it was read. */
-    static final long INCONSISTENT = 0;
-
     Path file(long version) {
-        return path.resolve(Long.toString(version));
+        return ImagePaths.in(path, Long.toString(version));
     }
 
     /** It may exist already, with any content. */
-    Path draft() throws IOException {
-        DurableFiles.createDirectories(path);
-        return path.resolve("draft");
+    Path draft() {
+        return ImagePaths.in(path, "draft");
     }
 
     private List<Long> versions() throws IOException {
@@ -42,10 +37,10 @@ record CopyFolder(Path path) {
 
     /** Makes the draft a version, and deletes all others but one. */
     void complete(long version, long keep) throws IOException {
-        DurableFiles.rename(draft(), file(version));
+        ImagePaths.rename(draft(), file(version));
         for (long other : versions()) {
             if (other != version && other != keep) {
-                Files.delete(file(other));
+                ImagePaths.delete(file(other));
             }
         }
     }
@@ -55,6 +50,10 @@ record CopyFolder(Path path) {
     }
 
     void delete() throws IOException {
+        ImagePaths.delete(draft());
+        for (long version : versions()) {
+            ImagePaths.delete(file(version));
+        }
         FileTrees.delete(path);
     }
 }

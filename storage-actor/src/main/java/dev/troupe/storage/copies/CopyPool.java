@@ -2,97 +2,73 @@ package dev.troupe.storage.copies;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
-import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.CopyPrograms;
-import dev.troupe.storage.plan.ImageSize;
+import dev.troupe.storage.adapter.PoolFormat;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder for copies, and for volumes with instant snapshots. If the node's disk has no reflinks, it is an XFS file system in a
- * sparse file, which is created at the first need.
+ * Where a node keeps volumes and copies, so that they share their unchanged blocks (ADR 117). The Btrfs pool is created at the first
+ * need. The XFS pool is that of earlier releases, and of machines without Btrfs.
  */
 public final class CopyPool {
     private static final Logger LOG = LoggerFactory.getLogger(CopyPool.class);
 
     private final Path root;
-    private final Path file;
-    private final Path folder;
-    private final Mounts mounts;
+    private final PoolFolder btrfs;
+    private final PoolFolder xfs;
     private final int minFreePercent;
 
-    /** Each process tries once to replace a plain folder without copies, because xfsprogs may be installed by now. */
-    private boolean isDecided;
+    /** Each process tries once to get a better pool, because its programs may be installed by now. */
+    private boolean hasTried;
 
-    /** @param minFreePercent what copies must leave of the disk */
     public CopyPool(LocalVolumeFiles places, Mounts mounts, int minFreePercent) {
         this.root = places.copies();
-        this.file = places.poolFile();
-        this.folder = root.resolve("pool");
-        this.mounts = mounts;
+        this.btrfs = new PoolFolder(PoolFormat.BTRFS, places.btrfsPoolFile(), places.btrfsPool(), mounts);
+        this.xfs = new PoolFolder(PoolFormat.XFS, places.poolFile(), root.resolve("pool"), mounts);
         this.minFreePercent = minFreePercent;
     }
 
-    /** Whether the pool is a file system of its own. */
-    public boolean hasFile() {
-        return Files.exists(file);
+    /** The older one comes first. */
+    public List<PoolFolder> existing() {
+        return Stream.of(xfs, btrfs).filter(PoolFolder::exists).toList();
     }
 
-    boolean exists() {
-        return hasFile() || Files.isDirectory(folder.resolve("copies"));
+    /** The pool for what is new. */
+    public synchronized PoolFolder best() throws IOException {
+        if (!btrfs.exists() && !hasTried) {
+            requireRoom(0);
+            hasTried = true;
+            if (!create(
+                    btrfs, "snapshots will pause large volumes, because there is no Btrfs pool; install btrfs-progs")) {
+                create(xfs, "snapshots of volumes will be full copies, because there is no XFS pool either");
+            }
+        }
+        return btrfs.exists() ? btrfs : xfs;
     }
 
-    /** Creates or mounts the pool if necessary. */
-    public synchronized Path open() throws IOException {
-        // A file system that has stopped after an error of the disk shows nothing any more.
-        if (Files.isDirectory(folder.resolve("copies")) && (hasFile() || isDecided || hasCopies())) {
-            return folder;
-        }
-        DurableFiles.createDirectories(folder);
-        if (mounts.below(folder).contains(folder) && hasFile()) {
-            mounts.unmount(folder);
-        }
-        if (!hasFile() && !hasCopies() && !CopyPrograms.hasReflinks(folder)) {
-            FileTrees.delete(folder);
-            DurableFiles.createDirectories(folder);
-            create();
-        }
-        isDecided = true;
-        if (hasFile()) {
-            CopyPrograms.mountPool(file, folder);
-        }
-        DurableFiles.createDirectories(folder.resolve("volumes"));
-        DurableFiles.createDirectories(folder.resolve("copies"));
-        return folder;
-    }
-
-    private boolean hasCopies() throws IOException {
-        return !LocalVolumeFiles.entries(folder.resolve("copies")).isEmpty()
-                || !LocalVolumeFiles.entries(folder.resolve("volumes")).isEmpty();
-    }
-
-    private void create() throws IOException {
-        requireRoom(0);
-        Path draft = root.resolve("pool.new");
-        Path trial = Files.createDirectories(root.resolve("trial"));
+    private static boolean create(PoolFolder pool, String consequence) {
         try {
-            Files.deleteIfExists(draft);
-            CopyPrograms.formatPool(
-                    draft, ImageSize.ofNew(Files.getFileStore(root).getTotalSpace(), 1L << 43));
-            CopyPrograms.mountPool(draft, trial);
+            pool.create();
+            return true;
         } catch (IOException e) {
-            LOG.warn("snapshots of volumes will be full copies, because there is no pool: {}", Failures.text(e));
-            Files.deleteIfExists(draft);
-            return;
+            LOG.warn("{}: {}", consequence, Failures.text(e));
+            return false;
         }
-        mounts.unmount(trial);
-        DurableFiles.rename(draft, file);
+    }
+
+    /** The pool for the copies of a volume: the one in which they can share its blocks, if there is one. */
+    synchronized PoolFolder beside(Path content) throws IOException {
+        DurableFiles.createDirectories(root);
+        return xfs.contains(content) || (!btrfs.contains(content) && CopyPrograms.hasReflinks(root)) ? xfs : best();
     }
 
     /** @throws IOException if so many further bytes would take the disk's reserve */

@@ -2,137 +2,252 @@ package dev.troupe.storage.copies;
 
 import static dev.troupe.protocol.volume.copy.VolumeBlocks.BLOCK_BYTES;
 
-import dev.troupe.api.Failures;
-import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Install;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeExchange;
 import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.adapter.SparseFile;
+import dev.troupe.storage.copies.IncomingBlocks.Progress;
+import dev.troupe.storage.copies.plan.CopyState;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.PrimitiveIterator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Gets the content for a copy from another node. A transfer that is cut leaves its draft, and the next one gets only the rest. */
+/** Gets the content for a unit of copies. A transfer that is cut leaves its draft, and the next one gets only the rest. */
 final class CopyReceiver {
-    private static final long LOOK_MILLIS = 200;
 
-    /** Follows a transfer. */
-    interface Progress {
-        void at(long copiedBytes, long totalBytes);
+    /** A move repeats its transfer until it is this small, because the pods wait for the one after it. */
+    private static final long SMALL_BYTES = 64L << 20;
 
-        /** @throws IOException if the order has changed */
-        void check() throws IOException;
-    }
+    private static final int MAX_ROUNDS = 5;
+
+    /** @param standby the standby copy whose version this is; empty for the copy's own */
+    private record Base(long version, Optional<Path> file, String standby) {}
 
     private final NodeCopies.Parts node;
+    private final CopyFiles files;
+    private final InstantCopies snapshots;
+    private final VolumeExchange sources;
 
     /** When the bytes that this node has received so far have had their time. */
     private final AtomicLong paidUntil = new AtomicLong(System.nanoTime());
 
-    CopyReceiver(NodeCopies.Parts node) {
+    CopyReceiver(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots, CopySender own) {
         this.node = node;
+        this.files = files;
+        this.snapshots = snapshots;
+        this.sources = (source, copy, request) ->
+                (source.equals(node.name()) ? own : node.peers()).call(source, copy, request);
     }
 
-    /**
-     * Gives the folder a new version. Its last one stays until then, unless it is that of a move.
-     *
-     * @param earlier a file with similar content, for a folder that has none
-     */
-    void receive(VolumeCopy copy, CopyFolder folder, Optional<Path> earlier, Progress progress) throws IOException {
-        Path draft = folder.draft();
+    /** Gives all copies a new version. Their last one stays until then, unless it is that of a move. Returns the pods' pause. */
+    long refresh(List<VolumeCopy> unit, Progress progress) throws IOException {
+        VolumeCopy first = unit.getFirst();
+        if (first.sourceNode().equals(node.name()) && first.sourceCopy().isEmpty()) {
+            return take(unit);
+        }
+        Optional<Path> own = first.sourceNode().equals(node.name()) ? files.file(first.sourceCopy()) : Optional.empty();
+        if (own.isPresent()
+                && unit.size() == 1
+                && ImagePaths.canShare(own.get(), folder(first).draft())) {
+            Blocks.copy(own.get(), folder(first).draft(), node.pool());
+            files.complete(List.of(folder(first)), CopyFiles.version(own.get()));
+            return 0;
+        }
+
+        boolean converges = first.purpose() == Purpose.MOVE
+                && first.install() == Install.NOT_YET
+                && first.sourceCopy().isEmpty();
+        long before = Long.MAX_VALUE;
+        for (int round = 1; ; round++) {
+            Wire.Offer offer = receive(unit, progress);
+            long bytes = (long) offer.blocks().cardinality() * BLOCK_BYTES;
+            if (!converges
+                    || offer.version() == CopyState.INCONSISTENT
+                    || bytes <= SMALL_BYTES
+                    || bytes >= before
+                    || round == MAX_ROUNDS) {
+                return offer.pauseMillis();
+            }
+            before = bytes;
+        }
+    }
+
+    private long take(List<VolumeCopy> unit) throws IOException {
+        List<InstantCopies.Target> targets = new ArrayList<>();
+        for (VolumeCopy copy : unit) {
+            CopyFolder folder = files.of(copy, node.volumes().find(copy.sourceVolume(), copy.form()));
+            targets.add(new InstantCopies.Target(copy, folder, earlier(copy).file()));
+        }
+        InstantCopies.Taken taken = snapshots.take(targets);
+        files.complete(targets.stream().map(InstantCopies.Target::folder).toList(), taken.version());
+        return taken.pauseMillis();
+    }
+
+    /** Streams the volumes to the target, which is asked first, so that no pod waits for a backup that cannot be stored. */
+    List<Wire.Offer> backUp(List<VolumeCopy> unit, Progress progress) throws IOException {
+        VolumeArchive archive = node.requireArchive();
+        archive.prepare();
+        List<Base> bases = Collections.nCopies(unit.size(), new Base(Wire.NO_BASE, Optional.empty(), ""));
+        List<Wire.Offer> offers = new ArrayList<>();
+        for (VolumeCopy copy : unit) {
+            Wire.Offer offer = nextOffer(unit, bases, Long.MAX_VALUE, offers, progress);
+            archive.store(
+                    copy, new IncomingBlocks(line(copy, progress), offer, null), Instant.ofEpochMilli(offer.version()));
+        }
+        return offers;
+    }
+
+    /** Returns the offer for the first copy. */
+    private Wire.Offer receive(List<VolumeCopy> unit, Progress progress) throws IOException {
+        node.pool().requireRoom(0);
+        List<Base> bases = new ArrayList<>();
+        List<CopyFolder> folders = new ArrayList<>();
+        long room = node.pool().spareBytes();
+        for (VolumeCopy copy : unit) {
+            folders.add(folder(copy));
+            bases.add(base(copy, folders.getLast()));
+            Optional<Path> file = bases.getLast().file();
+            room += file.isPresent() ? CopyPrograms.usedBytes(file.get()) : 0;
+        }
+        List<Wire.Offer> offers = new ArrayList<>();
+        for (int i = 0; i < unit.size(); i++) {
+            Wire.Offer offer = nextOffer(unit, bases, room, offers, progress);
+            startDraft(unit.get(i), bases.get(i), folders.get(i));
+            fill(line(unit.get(i), progress), offer, folders.get(i).draft());
+        }
+        files.complete(folders, offers.getFirst().version());
+        return offers.getFirst();
+    }
+
+    /** Adds the offer for the next copy. With the first, the source takes the instant for all. */
+    private Wire.Offer nextOffer(
+            List<VolumeCopy> unit, List<Base> bases, long room, List<Wire.Offer> offers, Progress progress)
+            throws IOException {
+        VolumeCopy copy = unit.get(offers.size());
+        Base base = bases.get(offers.size());
+        Map<String, Long> others = new TreeMap<>();
+        for (int i = offers.size() + 1; i < unit.size(); i++) {
+            others.put(unit.get(i).name(), bases.get(i).version());
+        }
+        long version = offers.isEmpty() ? Wire.NO_BASE : offers.getFirst().version();
+        offers.add(line(copy, progress)
+                .offer(new Wire.Question(
+                        ThreadLocalRandom.current().nextLong(),
+                        base.version(),
+                        copy.install() == Install.LATEST,
+                        version,
+                        room,
+                        base.standby(),
+                        others)));
+        if (offers.getLast().version() != offers.getFirst().version()) {
+            throw new IOException("the node " + copy.sourceNode()
+                    + " runs a version that cannot copy several volumes at one instant");
+        }
+        return offers.getLast();
+    }
+
+    private CopyFolder folder(VolumeCopy copy) throws IOException {
+        return files.of(copy, Optional.empty());
+    }
+
+    private Base base(VolumeCopy copy, CopyFolder folder) throws IOException {
+        if (Files.exists(folder.draft())) {
+            return new Base(
+                    Wire.NO_BASE, Optional.of(folder.draft()), ""); // it may differ from the last version anywhere
+        }
         Optional<Long> own = folder.newest();
-        // A draft that is left may differ from the last version anywhere.
-        long base = Files.exists(draft) ? Wire.NO_BASE : own.orElse(Wire.NO_BASE);
-        boolean isLast = copy.install() == VolumeCopy.Install.LATEST;
-        byte[] question = new Wire.Question(ThreadLocalRandom.current().nextLong(), base, isLast).bytes();
-        byte[] answer;
-        do {
-            answer = ask(copy, question, progress);
-        } while (answer.length == 0);
-        Wire.Offer offer = Wire.Offer.of(answer);
-        if (base != Wire.NO_BASE && copy.purpose() == VolumeCopy.Purpose.MOVE) {
-            DurableFiles.move(folder.file(base), draft);
-        } else if (base != Wire.NO_BASE) {
-            Blocks.copy(folder.file(base), draft, node.pool());
-        } else if (!Files.exists(draft) && earlier.isPresent()) {
-            CopyPrograms.reflink(earlier.get(), draft);
-        }
-        try (SparseFile file = SparseFile.write(draft)) {
-            file.setLength(offer.length());
-            BitSet blocks = offer.blocks();
-            if (!offer.isDelta()) {
-                BitSet missing = (BitSet) blocks.clone();
-                missing.andNot(file.data());
-                node.pool().requireRoom((long) missing.cardinality() * BLOCK_BYTES);
-                blocks.or(file.data());
-            }
-            fill(copy, offer, file, progress);
-        }
-        folder.complete(offer.version());
+        return own.isPresent() ? new Base(own.get(), own.map(folder::file), "") : earlier(copy);
     }
 
-    private void fill(VolumeCopy copy, Wire.Offer offer, SparseFile file, Progress progress) throws IOException {
-        long total = (long) offer.blocks().cardinality() * BLOCK_BYTES;
-        long done = 0;
-        byte[] block = new byte[BLOCK_BYTES];
-        PrimitiveIterator.OfInt rest = offer.blocks().stream().iterator();
-        while (rest.hasNext()) {
-            progress.at(done, total);
-            List<Integer> indexes = new ArrayList<>();
-            ByteBuffer request = ByteBuffer.allocate(VolumeExchange.MAX_REQUEST_BYTES)
-                    .put(Wire.BLOCKS)
-                    .putLong(offer.version());
-            while (rest.hasNext() && indexes.size() < Wire.BLOCKS_AT_ONCE) {
-                indexes.add(rest.nextInt());
-                file.get(indexes.getLast(), block);
-                request.putInt(indexes.getLast()).putLong(Blocks.checksum(block));
-            }
-            ByteBuffer answer =
-                    ByteBuffer.wrap(ask(copy, Arrays.copyOf(request.array(), request.position()), progress));
-            if (answer.remaining() > indexes.size()) {
-                node.pool().requireRoom(answer.remaining());
-            }
-            for (int index : indexes) {
-                write(answer, index, block, file);
-            }
-            done += (long) indexes.size() * BLOCK_BYTES;
-            if (copy.install() != VolumeCopy.Install.LATEST) { // pods wait for the last transfer
-                pay(answer.capacity());
-            }
+    /** The newest other copy of the same volume on this node, even if it is incomplete. */
+    private Base earlier(VolumeCopy copy) throws IOException {
+        VolumeCopy other = node.orders().stream()
+                .filter(each -> each.volume().equals(copy.volume())
+                        && !each.name().equals(copy.name())
+                        && !each.isToBeDiscarded())
+                .filter(each -> each.purpose() == Purpose.STANDBY
+                        || (each.purpose() == Purpose.SNAPSHOT
+                                && each.phase() == Phase.READY
+                                && each.sourceBackup().isEmpty()))
+                .max(Comparator.comparing(each -> each.contentTime().orElse(Instant.MIN)))
+                .orElse(null);
+        CopyFolder folder = other == null ? null : files.find(other.name()).orElse(null);
+        if (other == null || folder == null) {
+            return new Base(Wire.NO_BASE, Optional.empty(), "");
         }
-        progress.at(done, total);
+        Optional<Long> version = folder.newest();
+        Optional<Path> file =
+                Optional.of(version.map(folder::file).orElse(folder.draft())).filter(Files::exists);
+        boolean hasSameSource = other.sourceNode().equals(copy.sourceNode())
+                && other.sourceVolume().equals(copy.sourceVolume());
+        return copy.purpose() == Purpose.MOVE
+                        && other.purpose() == Purpose.STANDBY
+                        && hasSameSource
+                        && version.isPresent()
+                ? new Base(version.get(), file, other.name())
+                : new Base(Wire.NO_BASE, file, "");
     }
 
-    /** Reads back what it has written. */
-    private static void write(ByteBuffer answer, int index, byte[] block, SparseFile file) throws IOException {
-        byte kind = answer.get();
-        if (kind == Wire.SAME) {
+    private void startDraft(VolumeCopy copy, Base base, CopyFolder folder) throws IOException {
+        Path file = base.file().filter(found -> !found.equals(folder.draft())).orElse(null);
+        if (file == null) {
             return;
         }
-        Arrays.fill(block, (byte) 0);
-        long checksum = kind == Wire.ZEROS ? Blocks.checksum(block) : answer.getLong();
-        if (kind != Wire.ZEROS) {
-            answer.get(block);
+        if (base.version() == Wire.NO_BASE) {
+            ImagePaths.share(file, folder.draft());
+        } else if (copy.purpose() == Purpose.MOVE && base.standby().isEmpty()) {
+            ImagePaths.rename(file, folder.draft());
+        } else {
+            Blocks.copy(file, folder.draft(), node.pool());
         }
-        file.put(index, block);
-        file.get(index, block);
-        if (Blocks.checksum(block) != checksum) {
-            throw new IOException("block " + index + " of the copy differs from that of its source");
+    }
+
+    private void fill(IncomingBlocks.Line line, Wire.Offer offer, Path draft) throws IOException {
+        try (SparseFile file = SparseFile.write(ImagePaths.prepare(draft))) {
+            file.setLength(offer.length());
+            if (!offer.isDelta()) {
+                BitSet missing = (BitSet) offer.blocks().clone();
+                missing.andNot(file.data());
+                node.pool().requireRoom((long) missing.cardinality() * BLOCK_BYTES);
+            }
+
+            IncomingBlocks incoming = new IncomingBlocks(line, offer, file);
+            BitSet blocks = incoming.data();
+            byte[] block = new byte[BLOCK_BYTES];
+            long written = 0;
+            for (int index = blocks.nextSetBit(0); index >= 0; index = blocks.nextSetBit(index + 1)) {
+                if (incoming.next(index, block)) {
+                    file.put(index, block);
+                    if (++written % Blocks.BETWEEN_CHECKS == 0) {
+                        file.force();
+                        node.pool().requireRoom(0);
+                    }
+                }
+            }
         }
+    }
+
+    /** Pods wait for the last transfer, so it has no limit. */
+    private IncomingBlocks.Line line(VolumeCopy copy, Progress progress) {
+        return new IncomingBlocks.Line(copy, sources, progress, copy.install() == Install.LATEST ? _ -> {} : this::pay);
     }
 
     private void pay(long bytes) {
@@ -141,23 +256,5 @@ final class CopyReceiver {
         // The time of the request itself counts too.
         long until = paidUntil.updateAndGet(paid -> now + Math.max(paid - now, -cost) + cost);
         LockSupport.parkNanos(until - now);
-    }
-
-    private byte[] ask(VolumeCopy copy, byte[] request, Progress progress) throws IOException {
-        CompletableFuture<byte[]> answer =
-                node.peers().call(copy.sourceNode(), copy.name(), request).toCompletableFuture();
-        while (true) {
-            progress.check();
-            try {
-                return answer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException notYet) {
-                // The exchange has a time limit of its own.
-            } catch (ExecutionException e) {
-                throw new IOException("node " + copy.sourceNode() + ": " + Failures.text(e));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while " + copy.sourceNode() + " was asked", e);
-            }
-        }
     }
 }

@@ -4,29 +4,31 @@ import static dev.troupe.protocol.volume.copy.VolumeBlocks.BLOCK_BYTES;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
-import dev.troupe.host.file.FileTrees;
+import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeExchange;
-import dev.troupe.protocol.volume.copy.VolumeForm;
-import dev.troupe.storage.VolumeContents;
-import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.SparseFile;
-import java.io.ByteArrayOutputStream;
+import dev.troupe.storage.copies.plan.CopyAgenda;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.BitSet;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,25 +42,39 @@ final class CopySender implements VolumeExchange {
     /** For so long after its offer, or after its last check, a transfer is not checked with the API. */
     private static final Duration TRUST = Duration.ofSeconds(10);
 
+    /** A slow backup target can hold up its transfer for minutes. */
+    private static final Duration IDLE = Duration.ofMinutes(10);
+
     private record Transfer(
-            Wire.Question question, VolumeCopy copy, Instant checked, CompletableFuture<byte[]> offer) {}
+            Wire.Question question, VolumeCopy copy, Instant checked, CompletableFuture<CopyOffers.Offered> offer) {
+
+        Optional<CopyOffers.Offered> offered() {
+            return offer.state() == Future.State.SUCCESS ? Optional.of(offer.resultNow()) : Optional.empty();
+        }
+
+        void close() throws IOException {
+            if (offered().isPresent()) {
+                offered().get().reader().close();
+            }
+        }
+    }
 
     private final NodeCopies.Parts node;
     private final CopyFiles files;
-    private final InstantCopies snapshots;
+    private final CopyOffers offers;
     private final Map<String, Transfer> transfers = new ConcurrentHashMap<>();
 
-    CopySender(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots) {
+    CopySender(NodeCopies.Parts node, CopyFiles files, CopyOffers offers) {
         this.node = node;
         this.files = files;
-        this.snapshots = snapshots;
+        this.offers = offers;
     }
 
     @Override
     public CompletionStage<byte[]> call(String caller, String name, byte[] request) {
         ByteBuffer in = ByteBuffer.wrap(request);
         return blocking(() -> switch (in.get()) {
-                    case Wire.OFFER -> offer(allowed(caller, name), Wire.Question.of(in));
+                    case Wire.OFFER -> offer(renewed(allowed(caller, name)), Wire.Question.of(in));
                     case Wire.BLOCKS -> CompletableFuture.completedFuture(blocks(recentlyAllowed(caller, name), in));
                     default -> throw ApiException.badRequest("this request for a volume is unknown");
                 })
@@ -76,8 +92,8 @@ final class CopySender implements VolumeExchange {
                         return work.get();
                     } catch (IOException e) {
                         throw ApiException.unavailable(Failures.text(e), 1);
-                    } catch (BufferUnderflowException e) {
-                        throw ApiException.badRequest("this request for a volume is too short");
+                    } catch (BufferUnderflowException | UncheckedIOException e) {
+                        throw ApiException.badRequest("this request for a volume is malformed: " + Failures.text(e));
                     }
                 },
                 node.threads());
@@ -117,8 +133,13 @@ final class CopySender implements VolumeExchange {
                 && now.isBefore(known.checked().plus(TRUST))) {
             return known.copy();
         }
-        VolumeCopy copy = allowed(caller, name);
-        transfers.computeIfPresent(name, (_, last) -> new Transfer(last.question(), copy, now, last.offer()));
+        return renewed(allowed(caller, name));
+    }
+
+    private VolumeCopy renewed(VolumeCopy copy) {
+        transfers.computeIfPresent(
+                copy.name(),
+                (_, last) -> new Transfer(last.question(), copy, node.clock().instant(), last.offer()));
         return copy;
     }
 
@@ -131,58 +152,30 @@ final class CopySender implements VolumeExchange {
                                         || !last.offer().isDone())
                         ? last
                         : new Transfer(
-                                question,
-                                copy,
-                                node.clock().instant(),
-                                blocking(() -> prepare(copy, question).bytes())));
+                                question, copy, node.clock().instant(), blocking(() -> prepare(copy, question, last))));
         CompletableFuture<byte[]> answer = transfer.question().equals(question)
-                ? transfer.offer().copy()
+                ? transfer.offer().thenApply(offered -> offered.offer().bytes())
                 : transfer.offer().handle((_, _) -> new byte[0]);
         return answer.completeOnTimeout(new byte[0], OFFER_SECONDS, TimeUnit.SECONDS);
     }
 
-    private Wire.Offer prepare(VolumeCopy copy, Wire.Question question) throws IOException {
-        if (!copy.sourceCopy().isEmpty()) {
-            Path file = snapshot(copy);
-            return whole(CopyFiles.version(file), file);
+    private CopyOffers.Offered prepare(VolumeCopy copy, Wire.Question question, @Nullable Transfer last)
+            throws IOException {
+        if (last != null) {
+            last.close();
         }
-        VolumeContents volumes = node.volumes();
-        if (question.isLast()) {
-            try (CopyPrograms.Hold _ = volumes.hold(copy.sourceVolume())) {
-                volumes.requireClosed(copy.sourceVolume(), copy.form());
-            }
+        List<VolumeCopy> unit = Stream.concat(
+                        Stream.of(copy), question.others().keySet().stream().map(name -> allowed(copy.node(), name)))
+                .toList();
+        if (CopyAgenda.units(unit).size() > 1
+                || question.others().containsKey(copy.name())
+                || (!question.standby().isEmpty()
+                        && !allowed(copy.node(), question.standby())
+                                .sourceVolume()
+                                .equals(copy.sourceVolume()))) {
+            throw ApiException.badRequest("the request names a copy that does not belong to " + copy.name());
         }
-        if (copy.purpose() == VolumeCopy.Purpose.MOVE && copy.form() != VolumeForm.DIRECTORY) {
-            // A move needs no room on the node that it leaves.
-            if (!volumes.isPooled(copy.sourceVolume()) || !node.pool().hasRoom(0)) {
-                return whole(CopyFolder.INCONSISTENT, volumes.require(copy.sourceVolume(), copy.form()));
-            }
-        }
-        CopyFolder folder = files.outgoing(copy.name());
-        long version = snapshots.take(copy, folder, folder.newest().map(folder::file));
-        folder.complete(version, question.base());
-        Path base = folder.file(question.base());
-        if (Files.exists(base) && version != question.base()) {
-            try (SparseFile now = SparseFile.read(folder.file(version));
-                    SparseFile before = SparseFile.read(base)) {
-                Optional<BitSet> changed = now.changedSince(before);
-                if (changed.isPresent()) {
-                    return new Wire.Offer(version, now.length(), true, changed.get());
-                }
-            }
-        }
-        return whole(version, folder.file(version));
-    }
-
-    private Path snapshot(VolumeCopy copy) throws IOException {
-        return files.file(copy.sourceCopy())
-                .orElseThrow(() -> new IOException("the node does not have the copy " + copy.sourceCopy()));
-    }
-
-    private static Wire.Offer whole(long version, Path file) throws IOException {
-        try (SparseFile open = SparseFile.read(file)) {
-            return new Wire.Offer(version, open.length(), false, open.data());
-        }
+        return offers.prepare(unit, question);
     }
 
     private byte[] blocks(VolumeCopy copy, ByteBuffer request) throws IOException {
@@ -191,58 +184,72 @@ final class CopySender implements VolumeExchange {
         if (count > Wire.BLOCKS_AT_ONCE) {
             throw ApiException.tooLarge("a request may name " + Wire.BLOCKS_AT_ONCE + " blocks");
         }
-        Path path = !copy.sourceCopy().isEmpty()
-                ? snapshot(copy)
-                : version == CopyFolder.INCONSISTENT
-                        ? node.volumes().require(copy.sourceVolume(), copy.form())
-                        : files.outgoing(copy.name()).file(version);
-        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        return Optional.ofNullable(transfers.get(copy.name()))
+                .flatMap(Transfer::offered)
+                .filter(offered -> offered.offer().version() == version)
+                .orElseThrow(() -> new IOException("the node has restarted, or the transfer has paused for too long"))
+                .reader()
+                .read(content -> differences(content, count, request));
+    }
+
+    private static byte[] differences(VolumeBlocks content, int count, ByteBuffer request) throws IOException {
+        ByteBuffer answer = ByteBuffer.allocate(count * (1 + Long.BYTES + BLOCK_BYTES));
         byte[] block = new byte[BLOCK_BYTES];
-        try (SparseFile file = SparseFile.read(path)) {
-            for (int i = 0; i < count; i++) {
-                file.get(request.getInt(), block);
-                long checksum = Blocks.checksum(block);
-                if (checksum == request.getLong()) {
-                    answer.write(Wire.SAME);
-                } else if (SparseFile.isZero(block)) {
-                    answer.write(Wire.ZEROS);
-                } else {
-                    answer.write(Wire.DATA);
-                    answer.writeBytes(
-                            ByteBuffer.allocate(Long.BYTES).putLong(checksum).array());
-                    answer.writeBytes(block);
-                }
+        for (int i = 0; i < count; i++) {
+            content.get(request.getInt(), block);
+            long checksum = Blocks.checksum(block);
+            if (checksum == request.getLong()) {
+                answer.put(Wire.SAME);
+            } else if (SparseFile.isZero(block)) {
+                answer.put(Wire.ZEROS);
+            } else {
+                answer.put(Wire.DATA).putLong(checksum).put(block);
             }
         }
-        return answer.toByteArray();
+        return answer.hasRemaining() ? Arrays.copyOf(answer.array(), answer.position()) : answer.array();
     }
 
     /** Only standby copies and moves ask again for what has changed. */
-    private boolean isNeeded(String name, boolean isBeingRead) {
+    private boolean isNeeded(String name, long version) {
         return current(name)
-                .filter(copy -> isBeingRead
-                        || copy.purpose() == VolumeCopy.Purpose.STANDBY
-                        || copy.purpose() == VolumeCopy.Purpose.MOVE)
+                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.STANDBY
+                        || copy.purpose() == VolumeCopy.Purpose.MOVE
+                        || offers.awaitsStoring(copy, version)
+                        || (isAtWorkFor(name, _ -> true)
+                                && copy.contentTime()
+                                        .filter(time -> time.toEpochMilli() >= version)
+                                        .isEmpty()))
                 .isPresent();
     }
 
-    /** Deletes the versions that nobody will read, and all of them if the disk is nearly full. Blocks. */
-    void tidy() throws IOException {
-        Instant old = node.clock().instant().minus(TRUST.multipliedBy(6));
-        transfers
-                .values()
-                .removeIf(transfer ->
-                        transfer.offer().isDone() && transfer.checked().isBefore(old));
-        for (Path folder : files.allOutgoing()) {
-            String name = String.valueOf(folder.getFileName());
-            Transfer transfer = transfers.get(name);
-            boolean isFull = !node.pool().hasRoom(0);
-            if ((transfer == null || transfer.offer().isDone()) && (isFull || !isNeeded(name, transfer != null))) {
+    /** For the copy itself, or for another of its unit. */
+    private boolean isAtWorkFor(String name, Predicate<Transfer> counts) {
+        return transfers.values().stream()
+                .filter(counts)
+                .anyMatch(transfer -> transfer.copy().name().equals(name)
+                        || transfer.question().others().containsKey(name));
+    }
+
+    /** Deletes the versions that nobody will read, or all of them. Blocks. */
+    void tidy(boolean isFull) throws IOException {
+        Instant old = node.clock().instant().minus(IDLE);
+        for (Transfer transfer : transfers.values()) {
+            if (transfer.offer().isDone()
+                    && transfer.checked().isBefore(old)
+                    && transfers.remove(transfer.copy().name(), transfer)) {
+                transfer.close();
+            }
+        }
+        for (Path path : files.allOutgoing()) {
+            String name = String.valueOf(path.getFileName());
+            CopyFolder folder = new CopyFolder(path);
+            if ((isFull || !isNeeded(name, folder.newest().orElse(Long.MAX_VALUE)))
+                    && !isAtWorkFor(name, transfer -> !transfer.offer().isDone())) {
                 LOG.info(
                         "deleting what was kept for the next transfer of {}{}",
                         name,
                         isFull ? ": the disk is nearly full" : "");
-                FileTrees.delete(folder);
+                folder.delete();
             }
         }
     }

@@ -1,92 +1,228 @@
 package dev.troupe.storage.copies;
 
 import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.adapter.CopyPrograms.Hold;
+import dev.troupe.storage.adapter.ImagePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** Copies a volume of this node as it is at one instant. */
-record InstantCopies(VolumeContents volumes, CopyPool pool, PodCommands commands, InstantSource clock) {
+/** Copies volumes of this node as they are at one instant. */
+record InstantCopies(
+        VolumeContents volumes, CopyPool pool, PodCommands commands, PauseBudget budget, InstantSource clock) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(InstantCopies.class);
+
+    /** A flush that takes longer leaves so much for the freeze that it is repeated. */
+    private static final Duration QUICK_FLUSH = Duration.ofMillis(100);
+
+    private static final int MAX_FLUSHES = 5;
+
+    /** A shorter pause for reflinks is not worth a restart of the pods. */
+    private static final Duration UNNOTICED = Duration.ofMillis(100);
+
+    /** @param earlier a file with similar content, whose space the folder's draft may share */
+    record Target(VolumeCopy copy, CopyFolder folder, Optional<Path> earlier) {}
+
     /**
-     * Writes the folder's draft.
-     *
-     * @param earlier a file with similar content, whose space the draft may share
-     * @return the version, which is higher than all that the folder has
+     * @param version higher than all that the folders have
+     * @param pauseMillis for how long volumes outside the Btrfs pool have held the writes
      */
-    long take(VolumeCopy copy, CopyFolder folder, Optional<Path> earlier) throws IOException {
-        String volume = copy.sourceVolume();
-        volumes.requireHome(volume, copy.sourceNode());
-        Path content = volumes.require(volume, copy.form());
-        Path draft = folder.draft();
+    record Taken(long version, long pauseMillis) {}
+
+    private enum Way {
+        SUBVOLUME,
+        REFLINK,
+        COMPARISON,
+        ARCHIVE
+    }
+
+    private record Job(VolumeCopy copy, Path content, Path draft, Way way) {
+
+        boolean pauses() {
+            return way == Way.REFLINK || way == Way.COMPARISON;
+        }
+    }
+
+    /** Writes the drafts of the folders. All that can be checked or copied beforehand is, while the pods go on. */
+    Taken take(List<Target> targets) throws IOException {
         pool.requireRoom(0);
-        boolean isDirectory = copy.form() == VolumeForm.DIRECTORY;
-        Files.deleteIfExists(draft);
+        List<Job> jobs = new ArrayList<>();
         try {
-            boolean isInstant = !isDirectory && sharesBlocks(content, folder.path());
-            if (isDirectory) {
-                pool.requireRoom(CopyPrograms.usedBytes(content));
-            } else if (!isInstant) {
-                if (earlier.isEmpty() || !CopyPrograms.reflink(earlier.get(), draft)) {
-                    pool.requireRoom(Blocks.dataBytes(content));
-                }
-                Blocks.align(content, draft, pool); // most of the work, while the pods go on
+            Set<String> pods = new HashSet<>();
+            long newest = 0;
+            for (Target target : targets) {
+                jobs.add(check(target));
+                copyAhead(jobs.getLast(), target.earlier());
+                newest = Math.max(newest, target.folder().newest().orElse(0L));
+                pods.addAll(volumes.pods(target.copy().sourceVolume()));
             }
-            boolean asksPods =
-                    copy.purpose() != VolumeCopy.Purpose.STANDBY && copy.purpose() != VolumeCopy.Purpose.MOVE;
-            try (CopyPrograms.Hold _ = commands.begin(asksPods ? volumes.pods(volume) : List.of());
-                    CopyPrograms.Hold _ = volumes.hold(volume)) {
-                long version = Math.max(clock.millis(), folder.newest().orElse(0L) + 1);
-                exactly(copy, draft, isInstant);
-                return version;
+            jobs.sort(Comparator.comparing(job -> job.copy().sourceVolume())); // the order of locks
+
+            Purpose purpose = targets.getFirst().copy().purpose();
+            try (Hold _ = commands.reserve(pods);
+                    Hold _ = commands.begin(purpose == Purpose.STANDBY || purpose == Purpose.MOVE ? Set.of() : pods);
+                    Hold _ = all(jobs, job -> volumes.hold(job.copy().sourceVolume()))) {
+                return atOneInstant(jobs, newest);
             }
         } catch (IOException e) {
-            Files.deleteIfExists(draft);
+            for (Job job : jobs) {
+                ImagePaths.delete(job.draft());
+            }
             throw e;
         }
     }
 
-    /** A trial with the volume itself would hold its writes once more. */
-    private static boolean sharesBlocks(Path content, Path folder) throws IOException {
-        return Files.getAttribute(content, "unix:dev").equals(Files.getAttribute(folder, "unix:dev"))
-                && CopyPrograms.hasReflinks(folder);
-    }
-
-    private void exactly(VolumeCopy copy, Path draft, boolean isInstant) throws IOException {
+    private Job check(Target target) throws IOException {
+        VolumeCopy copy = target.copy();
+        volumes.requireHome(copy.sourceVolume(), copy.sourceNode());
         Path content = volumes.require(copy.sourceVolume(), copy.form());
+        Path draft = target.folder().draft();
+        ImagePaths.delete(draft);
         if (copy.form() == VolumeForm.DIRECTORY) {
-            CopyPrograms.pack(content, draft);
-            return;
+            return new Job(copy, content, draft, Way.ARCHIVE);
         }
-        Path inUse = volumes.inUseAt(copy.sourceVolume(), copy.form()).orElse(null);
-        // A standby copy promises no more than a power cut does, and a flush at each interval would slow the pods.
-        if (inUse != null && copy.purpose() != VolumeCopy.Purpose.STANDBY) {
-            CopyPrograms.flush(inUse);
+        boolean shares = ImagePaths.canShare(content, draft);
+        if (shares && ImagePaths.isInBtrfsPool(content)) {
+            return new Job(copy, content, draft, Way.SUBVOLUME);
         }
-        if (isInstant && CopyPrograms.reflink(content, draft)) {
-            return;
-        }
-        if (inUse == null || Files.isDirectory(inUse)) {
-            try (CopyPrograms.Hold _ = inUse == null ? () -> {} : CopyPrograms.freeze(inUse)) {
-                Blocks.align(content, draft, pool);
+        budget.require(copy);
+        return new Job(copy, content, draft, shares ? Way.REFLINK : Way.COMPARISON);
+    }
+
+    private void copyAhead(Job job, Optional<Path> earlier) throws IOException {
+        if (job.way() == Way.ARCHIVE) {
+            pool.requireRoom(CopyPrograms.usedBytes(job.content()));
+        } else if (job.way() == Way.COMPARISON) {
+            if (earlier.isEmpty() || !ImagePaths.share(earlier.get(), job.draft())) {
+                pool.requireRoom(Blocks.dataBytes(job.content()));
             }
-        } else {
-            alignDevice(content, draft);
+            Blocks.align(job.content(), job.draft(), pool);
         }
     }
 
-    /** A device cannot be frozen. Only a pass that finds no difference shows one instant. */
-    private void alignDevice(Path content, Path draft) throws IOException {
-        Blocks.align(content, draft, pool);
-        if (!Blocks.align(content, draft, pool)) {
-            throw new IOException("a block volume outside the pool can be copied only while nothing writes to it."
-                    + " Annotate its claim with " + VolumeHome.POOL + "=true, and restart its pods");
+    /** The kernel shares one file at one instant. Several need a freeze, as does a comparison. */
+    private Taken atOneInstant(List<Job> jobs, long newest) throws IOException {
+        Map<Job, Path> inUse = new LinkedHashMap<>();
+        for (Job job : jobs) {
+            if (!volumes.require(job.copy().sourceVolume(), job.copy().form()).equals(job.content())) {
+                throw new IOException("the volume has just entered or left the pool");
+            }
+            volumes.inUseAt(job.copy().sourceVolume(), job.copy().form()).ifPresent(path -> inUse.put(job, path));
+        }
+        boolean freezes = jobs.size() > 1 || jobs.getFirst().way() == Way.COMPARISON;
+        // A standby copy promises no more than a power cut does, and a flush at each interval would slow the pods.
+        flush(inUse.values(), freezes ? MAX_FLUSHES : jobs.getFirst().copy().purpose() == Purpose.STANDBY ? 0 : 1);
+
+        List<Path> frozen = inUse.entrySet().stream()
+                .filter(use -> freezes
+                        && use.getKey().copy().form() == VolumeForm.FILE_SYSTEM
+                        && Files.isDirectory(use.getValue()))
+                .map(Map.Entry::getValue)
+                .toList();
+        long version = Math.max(clock.millis(), newest + 1);
+        long start = System.nanoTime();
+        long pauseMillis;
+        try (Hold _ = all(frozen, CopyPrograms::freeze)) {
+            for (Job job : jobs) {
+                copy(job, inUse.containsKey(job) && !frozen.contains(inUse.get(job)));
+            }
+        } finally {
+            pauseMillis = charge(inUse.keySet(), Duration.ofNanos(System.nanoTime() - start));
+        }
+        return new Taken(version, pauseMillis);
+    }
+
+    private static void flush(Collection<Path> inUse, int maxRounds) throws IOException {
+        for (int round = 0; round < maxRounds; round++) {
+            long start = System.nanoTime();
+            for (Path path : inUse) {
+                CopyPrograms.flush(path);
+            }
+            if (System.nanoTime() - start < QUICK_FLUSH.toNanos()) {
+                return;
+            }
+        }
+    }
+
+    private void copy(Job job, boolean mayChange) throws IOException {
+        switch (job.way()) {
+            case ARCHIVE -> CopyPrograms.pack(job.content(), ImagePaths.prepare(job.draft()));
+            case SUBVOLUME, REFLINK -> {
+                if (!ImagePaths.share(job.content(), job.draft())) {
+                    throw new IOException("cannot make a reflink of " + job.content());
+                }
+            }
+            case COMPARISON -> {
+                Blocks.align(job.content(), job.draft(), pool);
+                // A device cannot be frozen. Only a pass that finds no difference shows one instant.
+                if (mayChange && !Blocks.align(job.content(), job.draft(), pool)) {
+                    throw new IOException(
+                            "a block volume outside the pool can be copied only while nothing writes to it."
+                                    + " Annotate its claim with " + VolumeHome.POOL + "=true, and restart its pods");
+                }
+            }
+        }
+    }
+
+    /** Returns the milliseconds that users should hear of. */
+    private long charge(Set<Job> inUse, Duration pause) throws IOException {
+        long told = 0;
+        for (Job job : inUse) {
+            boolean isFelt = job.way() == Way.COMPARISON || pause.compareTo(UNNOTICED) > 0;
+            LOG.atLevel(isFelt ? Level.INFO : Level.DEBUG)
+                    .log(
+                            "the copy {} has held the writes of {} for up to {} ms",
+                            job.copy().name(),
+                            job.copy().claim(),
+                            pause.toMillis());
+            if (job.pauses()) {
+                budget.charge(job.copy(), pause);
+                told = isFelt ? pause.toMillis() : told;
+            }
+        }
+        return told;
+    }
+
+    private interface Holder<T> {
+        Hold hold(T thing) throws IOException;
+    }
+
+    /** Holds all or none. */
+    private static <T> Hold all(List<T> things, Holder<T> holder) throws IOException {
+        if (things.isEmpty()) {
+            return () -> {};
+        }
+        Hold first = holder.hold(things.getFirst());
+        try {
+            Hold rest = all(things.subList(1, things.size()), holder);
+            return () -> {
+                try (first) {
+                    rest.close();
+                }
+            };
+        } catch (IOException | RuntimeException e) {
+            first.close();
+            throw e;
         }
     }
 }

@@ -12,7 +12,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Runs the commands that pods want before and after a snapshot of one of their volumes. */
@@ -31,6 +34,7 @@ public final class PodCommands {
     private final String node;
     private final ChangeFeed feed;
     private final Containers containers;
+    private final Set<String> reserved = new HashSet<>();
 
     public PodCommands(String node, ChangeFeed feed, Containers containers) {
         this.node = node;
@@ -38,8 +42,29 @@ public final class PodCommands {
         this.containers = containers;
     }
 
+    /** Waits until no other copy is at work on one of these pods: the end of one would resume the pod during the other. */
+    CopyPrograms.Hold reserve(Set<String> podUids) throws IOException {
+        synchronized (reserved) {
+            try {
+                while (!Collections.disjoint(reserved, podUids)) {
+                    reserved.wait();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted while another volume of the pod was being copied", e);
+            }
+            reserved.addAll(podUids);
+        }
+        return () -> {
+            synchronized (reserved) {
+                reserved.removeAll(podUids);
+                reserved.notifyAll();
+            }
+        };
+    }
+
     /** Runs the first commands. The second ones run when the result is closed, or at once if one of the first has failed. */
-    CopyPrograms.Hold begin(List<String> podUids) throws IOException {
+    CopyPrograms.Hold begin(Set<String> podUids) throws IOException {
         List<StoredObject> pods = feed.list(FeedFilter.of(Resources.PODS).onNode(node)).objects().stream()
                 .filter(pod -> podUids.contains(pod.header().uid()))
                 .toList();

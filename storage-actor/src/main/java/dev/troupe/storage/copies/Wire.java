@@ -1,8 +1,14 @@
 package dev.troupe.storage.copies;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The messages of a transfer. The receiver asks for an {@link Offer}. Then it sends its own checksums of the offered blocks, and gets
@@ -25,22 +31,56 @@ final class Wire {
     private Wire() {}
 
     /**
+     * Version 4 sends and reads only the first three fields.
+     *
      * @param attempt stays the same while the receiver waits for this offer
      * @param base the version that the receiver has
      * @param isLast whether the volume must be closed and unused
+     * @param version one that was taken with another copy of the unit; {@link #NO_BASE} for a new one
+     * @param room how many bytes the unit may have
+     * @param standby the standby copy whose version the base is; empty if it is the copy's own
+     * @param others the bases of the unit's other copies, by their names
      */
-    record Question(long attempt, long base, boolean isLast) {
+    record Question(
+            long attempt,
+            long base,
+            boolean isLast,
+            long version,
+            long room,
+            String standby,
+            Map<String, Long> others) {
+
         byte[] bytes() {
-            return ByteBuffer.allocate(2 + 2 * Long.BYTES)
+            ObjectNode more =
+                    Json.object().put("version", version).put("room", room).put("standby", standby);
+            others.forEach(more.putObject("others")::put);
+            byte[] end = Json.write(more);
+            return ByteBuffer.allocate(2 + 2 * Long.BYTES + end.length)
                     .put(OFFER)
                     .putLong(attempt)
                     .putLong(base)
                     .put((byte) (isLast ? 1 : 0))
+                    .put(end)
                     .array();
         }
 
         static Question of(ByteBuffer rest) {
-            return new Question(rest.getLong(), rest.getLong(), rest.get() == 1);
+            long attempt = rest.getLong();
+            long base = rest.getLong();
+            boolean isLast = rest.get() == 1;
+            JsonNode more = rest.hasRemaining()
+                    ? Json.read(StandardCharsets.UTF_8.decode(rest).toString())
+                    : Json.object();
+            Map<String, Long> others = new TreeMap<>();
+            more.path("others").forEachEntry((name, value) -> others.put(name, value.asLong()));
+            return new Question(
+                    attempt,
+                    base,
+                    isLast,
+                    more.path("version").asLong(NO_BASE),
+                    more.path("room").asLong(Long.MAX_VALUE),
+                    Json.text(more, "standby"),
+                    others);
         }
     }
 
@@ -49,14 +89,16 @@ final class Wire {
      *
      * @param isDelta whether the blocks are those that differ from the base. Otherwise they are all that have data
      */
-    record Offer(long version, long length, boolean isDelta, BitSet blocks) {
-        /** The blocks are ranges. */
+    record Offer(long version, long length, boolean isDelta, BitSet blocks, int pauseMillis) {
+        /** The blocks are ranges. The pause is an empty range, which version 4 ignores. */
         byte[] bytes() {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            out.writeBytes(ByteBuffer.allocate(1 + 2 * Long.BYTES)
+            out.writeBytes(ByteBuffer.allocate(1 + 2 * Long.BYTES + 2 * Integer.BYTES)
                     .putLong(version)
                     .putLong(length)
                     .put((byte) (isDelta ? 1 : 0))
+                    .putInt(pauseMillis)
+                    .putInt(pauseMillis)
                     .array());
             for (int start = blocks.nextSetBit(0); start >= 0; ) {
                 int end = blocks.nextClearBit(start);
@@ -71,11 +113,18 @@ final class Wire {
 
         static Offer of(byte[] bytes) {
             ByteBuffer in = ByteBuffer.wrap(bytes);
-            Offer offer = new Offer(in.getLong(), in.getLong(), in.get() == 1, new BitSet());
+            long version = in.getLong();
+            long length = in.getLong();
+            boolean isDelta = in.get() == 1;
+            BitSet blocks = new BitSet();
+            int pauseMillis = 0;
             while (in.hasRemaining()) {
-                offer.blocks.set(in.getInt(), in.getInt());
+                int start = in.getInt();
+                int end = in.getInt();
+                blocks.set(start, end);
+                pauseMillis = start == end ? start : pauseMillis;
             }
-            return offer;
+            return new Offer(version, length, isDelta, blocks, pauseMillis);
         }
     }
 }

@@ -42,6 +42,12 @@ public interface VolumeImages {
     /** The block device that shows the file's content, if there is one. */
     Optional<Path> device(Path image) throws IOException;
 
+    /** Whether a file system is as large as its file allows. One that cannot be recognized counts as such. */
+    boolean fillsFile(Path image) throws IOException;
+
+    /** Waits some seconds for the block device of a file that is not mounted to go, and fails if it stays. */
+    void awaitRelease(Path image) throws IOException;
+
     /** Removes the block device of a file. Does nothing if there is none. */
     void detach(Path image) throws IOException;
 }

@@ -78,18 +78,18 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 .filter(move -> move.phase() != Phase.READY || move.install() != Install.NOT_YET)
                 .anyMatch(move -> unit.stream()
                         .anyMatch(copy -> copy.purpose() == Purpose.STANDBY
+                                && follows(copy)
                                 && copy.volume().equals(move.volume())));
     }
 
-    /** Gives up the oldest unit of scheduled snapshots, for a disk that is nearly full. It has no actions if none is left. */
-    public static CopyPlan giveWay(List<VolumeCopy> orders) {
+    /** The oldest unit of scheduled snapshots, for a disk that is nearly full. Empty if none is left. */
+    public static List<VolumeCopy> firstToGiveWay(List<VolumeCopy> orders) {
         return CopyAgenda.units(orders.stream()
                         .filter(copy -> copy.isExpendable() && copy.phase() == Phase.READY)
                         .toList())
                 .stream()
                 .min(Comparator.comparing(unit -> unit.getFirst().contentTime().orElse(Instant.MIN)))
-                .map(CopyPlan::giveUp)
-                .orElse(done());
+                .orElse(List.of());
     }
 
     public static CopyPlan giveUp(List<VolumeCopy> unit) {

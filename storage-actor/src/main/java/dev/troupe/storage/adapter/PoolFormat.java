@@ -1,0 +1,71 @@
+package dev.troupe.storage.adapter;
+
+import dev.troupe.host.process.Subprocess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** The file systems that a pool can have, and their programs. */
+public enum PoolFormat {
+    /** It copies a subvolume in constant time. */
+    BTRFS("btrfs", "discard=async,noatime", "mkfs.btrfs -q -f -m single"),
+
+    /** It copies a file extent by extent, while its writers wait. A small log saves gigabytes on a large disk. */
+    XFS("xfs", "discard", "mkfs.xfs -q -f -m reflink=1 -s size=4096 -l size=64m");
+
+    private final String type;
+    private final String options;
+    private final String formatter;
+
+    PoolFormat(String type, String options, String formatter) {
+        this.type = type;
+        this.options = options;
+        this.formatter = formatter;
+    }
+
+    /** Whether a folder of the node's own disk does as well as a file system of this format. */
+    public boolean isNative(Path folder) throws IOException {
+        return this == XFS
+                ? CopyPrograms.hasReflinks(folder)
+                : Subprocess.run("env", "btrfs", "filesystem", "df", folder.toString())
+                        .ok();
+    }
+
+    public void format(Path file, long bytes) throws IOException {
+        new LoopImages().resize(file, bytes);
+        LoopImages.runToEnd(Stream.concat(Stream.of(formatter.split(" ")), Stream.of(file.toString()))
+                .toArray(String[]::new));
+    }
+
+    public void mount(Path file, Path folder) throws IOException {
+        LoopImages.runToEnd(
+                "mount",
+                "-w",
+                "-t",
+                type,
+                "-o",
+                "loop,nodev,nosuid,noexec," + options,
+                file.toString(),
+                folder.toString());
+        new LoopImages().bypassCache(file);
+    }
+
+    /** Fails while a volume in the pool is in use. */
+    public static boolean unmount(Path folder) throws IOException {
+        return Subprocess.run("umount", folder.toString()).ok();
+    }
+
+    /** Waits until the space of deleted files is free. */
+    public void settle(Path folder) throws IOException {
+        if (this == BTRFS) {
+            LoopImages.runToEnd("btrfs", "filesystem", "sync", folder.toString());
+            LoopImages.runToEnd("btrfs", "subvolume", "sync", folder.toString());
+        }
+        CopyPrograms.flush(folder);
+    }
+
+    /** Gives the free space of a pool back to the disk that has its file. */
+    public static void trim(Path folder) throws IOException {
+        LoopImages.runToEnd("fstrim", folder.toString());
+    }
+}
