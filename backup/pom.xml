@@ -17,6 +17,10 @@
       <artifactId>persistence</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.exceptionfactory.jagged</groupId>
       <artifactId>jagged-framework</artifactId>
       <version>${jagged.version}</version>

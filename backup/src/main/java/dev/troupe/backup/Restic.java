@@ -25,11 +25,16 @@ record Restic(BackupPlace place, String folder, BackupKey key, Optional<Path> ca
     private static final int NOT_FOUND = 127;
     private static final int MAX_LINES = 4;
     private static final int MAX_LINE_LENGTH = 300;
-    private static final String RESTIC = "restic \"$@\"";
+    private static final String RESTIC = "exec $low restic \"$@\"";
 
-    /** Only the data of a sparse file is read. The fixed header keeps equal content equal. */
-    private static final String PACK = "tar -c -f - -C \"$FOLDER\" --format=gnu --sparse --dereference --mode=600"
-            + " --owner=0 --group=0 --numeric-owner --mtime=@0 --transform='s,.*,volume,' \"./$NAME\" | " + RESTIC;
+    /**
+     * Inside Troupe's service, restic would have five times the weight of all pods, however nice it is. In a scope beside
+     * them, it has a quarter of their weight.
+     */
+    private static final String PRIORITY = """
+            low='systemd-run --scope --quiet --collect --slice=-.slice -p CPUWeight=25 -p IOWeight=25'
+            [[ -w /run/systemd/system && $(type -P restic) ]] && $low true || low='nice -n 5 ionice -t -c 2 -n 7'
+            """;
 
     private static final String UNPACK =
             RESTIC + " | tar -x -f - -C \"$FOLDER\" --touch --no-same-owner --transform=\"s/.*/$NAME/\" volume";
@@ -39,9 +44,9 @@ record Restic(BackupPlace place, String folder, BackupKey key, Optional<Path> ca
         return run(RESTIC, Map.of(), arguments);
     }
 
-    /** Gives restic a tar archive of the file as its input. If this fails, restic may have stored a part. */
-    void pack(Path file, List<String> arguments) throws IOException {
-        run(PACK, Map.of("FOLDER", folderOf(file), "NAME", String.valueOf(file.getFileName())), arguments);
+    /** Unlike {@link #run}, this does not remove stale locks. */
+    ResticPipe start(List<String> arguments) throws IOException {
+        return new ResticPipe(program(RESTIC, Map.of(), arguments), result -> failure(arguments, result));
     }
 
     /** Extracts the file from restic's output. */
@@ -55,26 +60,30 @@ record Restic(BackupPlace place, String folder, BackupKey key, Optional<Path> ca
     }
 
     private String run(String script, Map<String, String> variables, List<String> arguments) throws IOException {
-        Subprocess.Result result = attempt(script, variables, arguments);
+        Subprocess.Result result = Subprocess.run(program(script, variables, arguments), "", LIMIT);
         if (!result.ok() && result.errors().contains("already locked")) {
             // This removes only the locks of processes that have ended, or have not renewed them for half an hour.
-            attempt(RESTIC, Map.of(), List.of("unlock"));
-            result = attempt(script, variables, arguments);
-        }
-        if (result.exitCode() == NOT_FOUND) {
-            throw new IOException("backups of volumes need the programs restic and tar; install the package restic on"
-                    + " this machine (" + cause(result) + ')');
+            Subprocess.run(program(RESTIC, Map.of(), List.of("unlock")), "", LIMIT);
+            result = Subprocess.run(program(script, variables, arguments), "", LIMIT);
         }
         if (!result.ok()) {
-            throw new IOException("restic " + arguments.getFirst() + " failed in " + place + ": " + cause(result));
+            throw failure(arguments, result);
         }
         return result.output();
     }
 
-    private Subprocess.Result attempt(String script, Map<String, String> variables, List<String> arguments)
+    private IOException failure(List<String> arguments, Subprocess.Result result) {
+        if (result.exitCode() == NOT_FOUND) {
+            return new IOException("backups of volumes need the programs restic and tar; install the package restic on"
+                    + " this machine (" + cause(result) + ')');
+        }
+        return new IOException("restic " + arguments.getFirst() + " failed in " + place + ": " + cause(result));
+    }
+
+    private ProcessBuilder program(String script, Map<String, String> variables, List<String> arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of("nice", "-n", "10", "ionice", "-t", "-c", "2", "-n", "7"));
-        command.addAll(List.of("bash", "--norc", "-o", "pipefail", "-c", script, "troupe"));
+        List<String> command =
+                new ArrayList<>(List.of("bash", "--norc", "-o", "pipefail", "-c", PRIORITY + script, "troupe"));
         command.addAll(arguments);
         command.add(cache.isPresent() ? "--cleanup-cache" : "--no-cache");
         ProcessBuilder program = Programs.fetching(command);
@@ -87,7 +96,7 @@ record Restic(BackupPlace place, String folder, BackupKey key, Optional<Path> ca
             environment.put("RESTIC_CACHE_DIR", cache.get().toString());
             environment.put("TMPDIR", cache.get().toString());
         }
-        return Subprocess.run(program, "", LIMIT);
+        return program;
     }
 
     /** Its first and last complaints, without Go's stack traces. */

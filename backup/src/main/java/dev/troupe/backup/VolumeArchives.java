@@ -4,22 +4,23 @@ import dev.troupe.api.Failures;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.Words;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,16 +34,17 @@ public final class VolumeArchives implements VolumeArchive {
     private final InstantSource clock;
     private final Path own;
 
-    /** One backup at a time limits restic's memory, and lets expiry get its lock. */
-    private final Lock writing = new ReentrantLock(true);
+    /** Names the {@link #seen} file of the last backup, so that a return to an earlier target is noticed. */
+    private final Path lastUsed;
 
-    private Instant expired = Instant.EPOCH;
+    private volatile Instant expired = Instant.EPOCH;
 
     private VolumeArchives(BackupSettings settings, BackupPlace place, InstantSource clock) {
         this.settings = settings;
         this.place = place;
         this.clock = clock;
         this.own = settings.node().data().resolve("volume-archive");
+        this.lastUsed = own.resolve("last-used");
     }
 
     /** Empty without a target. It touches neither the disk nor the target. */
@@ -51,28 +53,39 @@ public final class VolumeArchives implements VolumeArchive {
     }
 
     @Override
-    public void store(VolumeCopy copy, Path file, Instant time) throws IOException {
-        try {
-            writing.lockInterruptibly();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while another volume was being backed up");
-        }
-        try {
-            BackupKey key = BackupKey.ofCluster(settings.node().pki());
-            try (Archive archive = new Archive(place, key)) {
-                Instant oldestState = oldestState(archive);
-                VolumeRepository volumes = volumes(archive);
-                Path empty = prepare(volumes, key);
-                try {
-                    volumes.add(copy, file, time, empty);
-                } finally {
-                    // A full target may only need room.
-                    expire(volumes, oldestState);
-                }
+    public Instant since() throws IOException {
+        Path seen = seen(key());
+        boolean hasChanged = Files.exists(lastUsed)
+                && !own.resolve(Files.readString(lastUsed)).equals(seen);
+        return hasChanged || !Files.exists(seen)
+                ? Instant.MAX
+                : Files.getLastModifiedTime(seen).toInstant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    @Override
+    public void prepare() throws IOException {
+        Instant began = clock.instant();
+        BackupKey key = key();
+        Path seen = seen(key);
+        boolean isNew = since().isAfter(began);
+        try (Archive archive = new Archive(place, key)) {
+            Instant oldestState = oldestState(archive);
+            VolumeRepository volumes = volumes(archive);
+            create(volumes, seen);
+            if (isNew) {
+                Files.setLastModifiedTime(seen, FileTime.from(began));
+                DurableFiles.write(lastUsed, DurableFiles.Access.PRIVATE, String.valueOf(seen.getFileName()));
             }
-        } finally {
-            writing.unlock();
+            expire(volumes, oldestState);
+            volumes.requireWritable();
+        }
+    }
+
+    @Override
+    public void store(VolumeCopy copy, VolumeBlocks content, Instant time) throws IOException {
+        BackupKey key = key();
+        try (Archive archive = new Archive(place, key)) {
+            volumes(archive).add(copy, content, time, seen(key));
         }
     }
 
@@ -85,14 +98,14 @@ public final class VolumeArchives implements VolumeArchive {
         return fulls.getFirst().time();
     }
 
-    /**
-     * Creates the repository, unless this node has seen one in this place: the mount point of a share is a folder too.
-     *
-     * @return the empty file that records this
-     */
-    private Path prepare(VolumeRepository volumes, BackupKey key) throws IOException {
+    /** An empty file, which records that this node has seen a repository in this place. */
+    private Path seen(BackupKey key) {
         byte[] location = (place.text() + key.cluster()).getBytes(StandardCharsets.UTF_8);
-        Path seen = own.resolve("seen-" + UUID.nameUUIDFromBytes(location));
+        return own.resolve("seen-" + UUID.nameUUIDFromBytes(location));
+    }
+
+    /** Creates the repository, unless this node has seen one in this place: the mount point of a share is a folder too. */
+    private void create(VolumeRepository volumes, Path seen) throws IOException {
         boolean exists = volumes.exists();
         if (Files.exists(seen)) {
             if (!exists) {
@@ -100,7 +113,7 @@ public final class VolumeArchives implements VolumeArchive {
                         + " it. To begin again without them, delete " + seen + " on "
                         + settings.node().name());
             }
-            return seen;
+            return;
         }
         Path empty = own.resolve("empty");
         DurableFiles.createDirectories(own);
@@ -109,14 +122,12 @@ public final class VolumeArchives implements VolumeArchive {
             volumes.create(empty, clock.instant());
         }
         DurableFiles.rename(empty, seen);
-        return seen;
     }
 
     /** Volumes reach as far back as the objects, whose expiry allows for a clock that has jumped. */
     private void expire(VolumeRepository volumes, Instant oldestState) {
         Instant now = clock.instant();
-        if (Duration.between(expired, now).abs().compareTo(EXPIRE_EVERY) < 0
-                || Thread.currentThread().isInterrupted()) {
+        if (Duration.between(expired, now).abs().compareTo(EXPIRE_EVERY) < 0) {
             return;
         }
         try {
@@ -128,24 +139,39 @@ public final class VolumeArchives implements VolumeArchive {
     }
 
     @Override
-    public Instant fetch(VolumeCopy copy, Path file) throws IOException {
-        String wanted = copy.sourceBackup();
-        try (Archive archive =
-                new Archive(place, BackupKey.ofCluster(settings.node().pki()))) {
-            VolumeRepository volumes = volumes(archive);
-            VolumeBackup backup = volumes.list().reversed().stream()
-                    .filter(each -> each.volume().equals(copy.volume()) && each.matches(wanted))
-                    .findFirst()
-                    .orElseThrow(() -> new IOException(place + " has no backup "
-                            + (wanted.equals("latest") ? "" : wanted + ' ') + "of the volume " + copy.volume()
-                            + "; see troupe backup volumes"));
-            if (backup.form() != copy.form()) {
-                throw new IOException("the backup " + backup.id() + " has the form " + Words.of(backup.form())
-                        + ", not " + Words.of(copy.form()));
+    public List<Instant> find(List<VolumeCopy> unit) throws IOException {
+        try (Archive archive = new Archive(place, key())) {
+            List<VolumeBackup> all = volumes(archive).list();
+            List<Instant> times = new ArrayList<>();
+            for (VolumeCopy order : unit) {
+                times.add(require(VolumeBackup.choose(all, unit, order), order).time());
             }
-            volumes.read(backup, file);
-            return backup.time();
+            return times;
         }
+    }
+
+    @Override
+    public VolumeBlocks open(VolumeCopy copy, Instant time) throws IOException {
+        try (Archive archive = new Archive(place, key())) {
+            VolumeRepository volumes = volumes(archive);
+            return volumes.open(require(VolumeBackup.at(volumes.list(), copy.volume(), time), copy));
+        }
+    }
+
+    private VolumeBackup require(Optional<VolumeBackup> found, VolumeCopy order) throws IOException {
+        String wanted = order.sourceBackup();
+        VolumeBackup backup = found.orElseThrow(() -> new IOException(place + " has no backup "
+                + (wanted.equals(VolumeBackup.LATEST) ? "" : wanted + ' ') + "of the volume " + order.volume()
+                + ", or none of the same instant as its pod's other volumes; see troupe backup volumes"));
+        if (backup.form() != order.form()) {
+            throw new IOException("the backup " + backup.id() + " has the form " + Words.of(backup.form()) + ", not "
+                    + Words.of(order.form()));
+        }
+        return backup;
+    }
+
+    private BackupKey key() throws IOException {
+        return BackupKey.ofCluster(settings.node().pki());
     }
 
     private VolumeRepository volumes(Archive archive) {

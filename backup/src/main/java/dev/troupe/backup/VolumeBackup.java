@@ -8,10 +8,14 @@ import dev.troupe.protocol.volume.copy.Words;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One backup of a volume, which is a snapshot of restic.
@@ -19,6 +23,7 @@ import java.util.Set;
  * @param snapshot restic's id
  * @param time the moment that it shows
  * @param claim as {@code NAMESPACE/NAME}
+ * @param unit is shared by the {@code unitSize} volumes that were copied at this time; empty for a volume that was copied alone
  * @param run names the file that confirms it
  * @param isComplete whether that file exists
  */
@@ -29,13 +34,19 @@ public record VolumeBackup(
         String claim,
         VolumeForm form,
         long sizeBytes,
+        String unit,
+        int unitSize,
         String run,
         boolean isComplete) {
+    public static final String LATEST = "latest";
+
     private static final int ID_DIGITS = 8;
 
     static String tags(VolumeCopy copy, long sizeBytes, String run) {
-        return "volume=%s,claim=%s,form=%s,size=%s,run=%s"
-                .formatted(copy.volume(), copy.claim(), Words.of(copy.form()), sizeBytes, run);
+        String unit =
+                copy.unit().isEmpty() ? "" : ",unit=" + copy.unit().replace(',', '+') + ",unit-size=" + copy.unitSize();
+        return "volume=%s,claim=%s,form=%s,size=%s,run=%s%s"
+                .formatted(copy.volume(), copy.claim(), Words.of(copy.form()), sizeBytes, run, unit);
     }
 
     /** Empty for a snapshot that Troupe has not made. */
@@ -47,8 +58,9 @@ public record VolumeBackup(
         }
         String run = tags.getOrDefault("run", "");
         String size = tags.getOrDefault("size", "");
+        String unitSize = tags.getOrDefault("unit-size", "1");
         return Words.read(VolumeForm.class, tags.getOrDefault("form", ""))
-                .filter(_ -> run.matches("[0-9a-f-]+") && size.matches("\\d{1,18}"))
+                .filter(_ -> run.matches("[0-9a-f-]+") && size.matches("\\d{1,18}") && unitSize.matches("\\d{1,9}"))
                 .map(form -> new VolumeBackup(
                         Json.text(snapshot, "id"),
                         OffsetDateTime.parse(Json.text(snapshot, "time")).toInstant(),
@@ -56,22 +68,75 @@ public record VolumeBackup(
                         tags.getOrDefault("claim", ""),
                         form,
                         Long.parseLong(size),
+                        tags.getOrDefault("unit", ""),
+                        Integer.parseInt(unitSize),
                         run,
                         completeRuns.contains(run)));
     }
 
     /**
-     * Those that no state from a time on needs. Of each volume, the last complete backup before that time stays.
+     * For each volume's name, its newest backup whose whole unit is complete.
+     *
+     * @param all sorted by time
+     */
+    public static Map<String, VolumeBackup> latest(List<VolumeBackup> all) {
+        List<VolumeBackup> complete =
+                all.stream().filter(VolumeBackup::isComplete).toList();
+        Map<String, Set<String>> members = new HashMap<>();
+        complete.forEach(backup ->
+                members.computeIfAbsent(backup.round(), _ -> new HashSet<>()).add(backup.volume));
+        return complete.stream()
+                .filter(backup -> members.getOrDefault(backup.round(), Set.of()).size() >= backup.unitSize)
+                .collect(Collectors.toMap(VolumeBackup::volume, backup -> backup, (_, newer) -> newer, TreeMap::new));
+    }
+
+    /** The backup for one order of a unit, among complete ones. An id stands for all that were made together with its backup. */
+    static Optional<VolumeBackup> choose(List<VolumeBackup> all, List<VolumeCopy> unit, VolumeCopy order) {
+        String id = Stream.concat(Stream.of(order), unit.stream())
+                .map(VolumeCopy::sourceBackup)
+                .filter(wanted -> !wanted.equals(LATEST))
+                .findFirst()
+                .orElse(LATEST);
+        Optional<VolumeBackup> latest = Optional.ofNullable(latest(all).get(order.volume()));
+        if (id.equals(LATEST)) {
+            return latest;
+        }
+        return all.stream()
+                .filter(named ->
+                        named.hasId(id) && unit.stream().map(VolumeCopy::volume).anyMatch(named.volume::equals))
+                .findFirst()
+                .flatMap(named -> named.unit.isEmpty() && !named.volume.equals(order.volume())
+                        ? latest
+                        : at(all, order.volume(), named.time));
+    }
+
+    static Optional<VolumeBackup> at(List<VolumeBackup> all, String volume, Instant time) {
+        return all.stream()
+                .filter(backup -> backup.volume.equals(volume) && backup.time.equals(time))
+                .findFirst();
+    }
+
+    /** Equal for the backups that were made together. */
+    private String round() {
+        return (unit.isEmpty() ? volume : unit) + '@' + time;
+    }
+
+    /**
+     * Those that no state from a time on needs. Of each volume, the last complete backup before that time stays, and so does
+     * its last complete unit.
      *
      * @param all sorted by time
      */
     static List<VolumeBackup> expired(List<VolumeBackup> all, Instant from) {
+        List<VolumeBackup> old =
+                all.stream().filter(backup -> !backup.time.isAfter(from)).toList();
+        Set<String> needed =
+                latest(old).values().stream().map(VolumeBackup::round).collect(Collectors.toSet());
         Map<String, Instant> oldestNeeded = new HashMap<>();
-        all.stream()
-                .filter(backup -> backup.isComplete && !backup.time.isAfter(from))
-                .forEach(backup -> oldestNeeded.put(backup.volume, backup.time));
+        old.stream().filter(VolumeBackup::isComplete).forEach(backup -> oldestNeeded.put(backup.volume, backup.time));
         return all.stream()
                 .filter(backup -> backup.time.isBefore(oldestNeeded.getOrDefault(backup.volume, Instant.MIN)))
+                .filter(backup -> !needed.contains(backup.round()))
                 .toList();
     }
 
@@ -80,8 +145,8 @@ public record VolumeBackup(
         return snapshot.substring(0, ID_DIGITS);
     }
 
-    /** @param wanted a short or full id, or {@code latest}, which all match */
-    public boolean matches(String wanted) {
-        return wanted.equals("latest") || wanted.equals(id()) || wanted.equals(snapshot);
+    /** @param wanted a short or full id */
+    public boolean hasId(String wanted) {
+        return wanted.equals(id()) || wanted.equals(snapshot);
     }
 }

@@ -3,6 +3,7 @@ package dev.troupe.backup;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.backup.store.Store;
+import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -95,8 +96,13 @@ public final class VolumeRepository {
                 && Math.abs(now.getEpochSecond() - Long.parseLong(seconds)) < LONGEST_CREATION.toSeconds();
     }
 
+    /** Fails unless restic can open the repository and write a lock into it. */
+    void requireWritable() throws IOException {
+        restic.run(List.of("cat", "config"));
+    }
+
     /** @param empty a file without content */
-    void add(VolumeCopy copy, Path file, Instant time, Path empty) throws IOException {
+    void add(VolumeCopy copy, VolumeBlocks content, Instant time, Path empty) throws IOException {
         String run = UUID.randomUUID().toString();
         List<String> arguments = List.of(
                 "backup",
@@ -106,9 +112,10 @@ public final class VolumeRepository {
                 "--stdin-filename=" + Restic.ARCHIVE,
                 "--host=" + copy.node(),
                 "--time=" + TIME.format(time),
-                "--tag=" + VolumeBackup.tags(copy, Files.size(file), run));
-        try {
-            restic.pack(file, arguments);
+                "--tag=" + VolumeBackup.tags(copy, content.length(), run));
+        try (ResticPipe pipe = restic.start(arguments)) {
+            SparseTar.write(content, pipe);
+            pipe.finish();
         } catch (IOException e) {
             if (NO_ROOM.matcher(Failures.text(e)).find()) {
                 giveRoomBack(e);
@@ -144,10 +151,24 @@ public final class VolumeRepository {
                 .toList();
     }
 
+    VolumeBlocks open(VolumeBackup backup) throws IOException {
+        ResticPipe pipe = restic.start(dump(backup));
+        try {
+            return new SparseTar(pipe, backup.sizeBytes());
+        } catch (IOException | RuntimeException e) {
+            pipe.close();
+            throw e;
+        }
+    }
+
+    private static List<String> dump(VolumeBackup backup) {
+        return List.of("dump", "--no-lock", backup.snapshot(), '/' + Restic.ARCHIVE);
+    }
+
     /** Writes a backup into a new sparse file, and onto the disk. A failure leaves no file. */
     public void read(VolumeBackup backup, Path file) throws IOException {
         try {
-            restic.unpack(file, List.of("dump", "--no-lock", backup.snapshot(), '/' + Restic.ARCHIVE));
+            restic.unpack(file, dump(backup));
             try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 if (written.size() != backup.sizeBytes()) {
                     throw new IOException("the backup " + backup.id() + " has " + written.size() + " bytes instead of "

@@ -12,6 +12,7 @@ import dev.troupe.host.process.Programs;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.testkit.ManualClock;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,7 @@ class ITVolumeArchive {
     /** Reading its holes would take many minutes. */
     private static final long SIZE = 1L << 40;
 
+    private static final int MIDDLE = (int) (SIZE / 2 / VolumeBlocks.BLOCK_BYTES);
     private static final Instant FIRST = ManualClock.START.plusMillis(123);
 
     private final ManualClock clock = new ManualClock();
@@ -62,29 +65,68 @@ class ITVolumeArchive {
         }
     }
 
-    private static VolumeCopy copy(String volume, String backup) {
+    static VolumeCopy copy(String volume, String backup) {
         ObjectNode copy =
                 VolumeCopy.draft("c", VolumeCopy.Purpose.BACKUP, "a", volume, "shop/db", VolumeForm.FILE_SYSTEM);
         Json.child(copy, "spec").putObject("source").put("backup", backup);
         return new VolumeCopy(copy);
     }
 
-    private Path content(long mark) throws IOException {
-        Path path = folder.resolve("content");
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-            file.setLength(SIZE);
-            file.seek(SIZE / 2);
-            file.writeLong(mark);
-        }
-        return path;
+    private static RandomBlocks content(long seed) {
+        return new RandomBlocks(seed, SIZE, IntStream.of(0, 1, MIDDLE));
     }
 
-    private static long mark(Path path) throws IOException {
+    private static byte[] middle(Path path) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             assertThat(file.length()).isEqualTo(SIZE);
+            byte[] block = new byte[VolumeBlocks.BLOCK_BYTES];
             file.seek(SIZE / 2);
-            return file.readLong();
+            file.readFully(block);
+            return block;
         }
+    }
+
+    private static byte[] middle(VolumeArchive volumes, Instant time) throws IOException {
+        try (VolumeBlocks blocks = volumes.open(copy("pv", "latest"), time)) {
+            assertThat(blocks.length()).isEqualTo(SIZE);
+            byte[] block = new byte[VolumeBlocks.BLOCK_BYTES];
+            blocks.get(MIDDLE, block);
+            return block;
+        }
+    }
+
+    @Test
+    void aUnitCountsWhenItIsCompleteAndEqualDataIsStoredOnce() throws IOException {
+        VolumeArchive volumes = archive(BackupPlace.of(target));
+        addFull(BackupPlace.of(target));
+        List<VolumeCopy> unit = List.of(copy("data", "latest"), copy("log", "latest"));
+        unit.forEach(
+                copy -> ((ObjectNode) copy.tree().path("spec")).put("unit", "u").put("unitSize", 2));
+        volumes.prepare();
+        volumes.store(unit.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(3, 1024)), FIRST);
+        volumes.store(unit.getLast(), content(2), FIRST);
+        volumes.store(unit.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(0, 1024)), FIRST.plusSeconds(1));
+
+        assertThat(volumes.find(List.of(copy("data", "latest")))).containsExactly(FIRST);
+        String mebibytes = Subprocess.output("du", "-sm", target.toString()).split("\t", -1)[0];
+        assertThat(Integer.parseInt(mebibytes)).isBetween(64, 96);
+    }
+
+    @Test
+    void noticesEachChangeOfTargetOrKey() throws IOException {
+        for (Path each : List.of(target, Files.createDirectory(folder.resolve("other")), target)) {
+            BackupPlace place = BackupPlace.of(each);
+            addFull(place);
+            assertThat(archive(place).since()).isEqualTo(Instant.MAX);
+            archive(place).prepare();
+            assertThat(archive(place).since()).isEqualTo(clock.instant());
+            clock.advance(Duration.ofMinutes(1));
+        }
+        VolumeArchive volumes = archive(BackupPlace.of(target));
+        volumes.prepare();
+        assertThat(volumes.since()).isEqualTo(clock.instant().minus(Duration.ofMinutes(1)));
+        Files.writeString(folder.resolve(CaFiles.BACKUP_KEY), BackupKey.random().text());
+        assertThat(volumes.since()).isEqualTo(Instant.MAX);
     }
 
     @Test
@@ -92,35 +134,37 @@ class ITVolumeArchive {
         BackupPlace place = BackupPlace.of(target);
         VolumeArchive volumes = archive(place);
         addFull(place);
+        volumes.prepare();
         volumes.store(copy("pv", ""), content(1), FIRST);
         volumes.store(copy("pv", ""), content(2), FIRST.plusSeconds(1));
         Path fetched = folder.resolve("a & b");
         try (Archive archive = new Archive(place, key)) {
             String first = archive.volumes().list().getFirst().id();
-            assertThat(volumes.fetch(copy("pv", first), fetched)).isEqualTo(FIRST);
-            assertThat(mark(fetched)).isEqualTo(1);
-            assertThatThrownBy(() -> volumes.fetch(copy("other", first), folder.resolve("none")))
+            assertThat(volumes.find(List.of(copy("pv", first)))).containsExactly(FIRST);
+            archive.volumes().read(archive.volumes().list().getFirst(), fetched);
+            assertThat(middle(fetched)).isEqualTo(content(1).block(MIDDLE)).isEqualTo(middle(volumes, FIRST));
+            assertThatThrownBy(() -> volumes.find(List.of(copy("other", first))))
                     .hasMessageContaining("has no backup " + first + " of the volume other");
 
             clock.advance(Duration.ofDays(1));
             addFull(place);
             clock.advance(Duration.ofDays(2));
             archive.expire(clock.instant());
-            // tar fails in this directory, and restic stores what it has got.
-            Path unreadable = Files.createDirectory(folder.resolve("unreadable"));
-            Files.createSymbolicLink(unreadable.resolve("link"), Path.of("missing"));
-            assertThatThrownBy(() -> volumes.store(copy("pv", ""), unreadable, clock.instant()))
-                    .hasMessageContaining("tar: ");
+            assertThatThrownBy(() -> volumes.store(copy("pv", ""), content(-1), clock.instant()))
+                    .hasMessage("the source is away");
+            volumes.prepare();
             List<VolumeBackup> left = archive.volumes().list();
             assertThat(left).extracting(VolumeBackup::time).containsExactly(FIRST.plusSeconds(1));
-            assertThat(mark(readAsTheManualSays(left.getFirst().id()))).isEqualTo(2);
+            assertThat(middle(readAsTheManualSays(left.getFirst().id())))
+                    .isEqualTo(content(2).block(MIDDLE));
         }
         findsDamage(place);
+        assertThatThrownBy(() -> middle(volumes, FIRST.plusSeconds(1))).hasMessageStartingWith("restic dump failed");
 
         FileTrees.delete(target.resolve(key.cluster()));
-        assertThatThrownBy(() -> volumes.store(copy("pv", ""), fetched, FIRST)).hasMessageContaining("mount it");
+        assertThatThrownBy(volumes::prepare).hasMessageContaining("mount it");
         addFull(place);
-        assertThatThrownBy(() -> volumes.store(copy("pv", ""), fetched, FIRST)).hasMessageContaining("have vanished");
+        assertThatThrownBy(volumes::prepare).hasMessageContaining("have vanished");
         assertThat(target.resolve(key.cluster()).resolve("volumes")).doesNotExist();
     }
 
@@ -176,8 +220,7 @@ class ITVolumeArchive {
         Path announcements = Files.createDirectory(target.resolve(key.cluster()).resolve("volumes-init"));
         Files.createFile(announcements.resolve(clock.instant().getEpochSecond() + "-other"));
 
-        assertThatThrownBy(() -> archive(place).store(copy("pv", ""), content(1), FIRST))
-                .hasMessageStartingWith("another control node is creating");
+        assertThatThrownBy(archive(place)::prepare).hasMessageStartingWith("another control node is creating");
     }
 
     @Test
@@ -186,14 +229,13 @@ class ITVolumeArchive {
             BackupPlace place = server.place("bucket");
             VolumeArchive volumes = archive(place);
             addFull(place);
+            volumes.prepare();
             volumes.store(copy("pv", ""), content(7), FIRST);
 
-            assertThat(volumes.fetch(copy("pv", "latest"), folder.resolve("back")))
-                    .isEqualTo(FIRST);
-            assertThat(mark(folder.resolve("back"))).isEqualTo(7);
+            assertThat(volumes.find(List.of(copy("pv", "latest")))).containsExactly(FIRST);
+            assertThat(middle(volumes, FIRST)).isEqualTo(content(7).block(MIDDLE));
             server.useSecret("wrong");
-            assertThatThrownBy(() -> volumes.store(copy("pv", ""), content(8), FIRST))
-                    .hasMessageContaining("403");
+            assertThatThrownBy(volumes::prepare).hasMessageContaining("403");
         }
     }
 }

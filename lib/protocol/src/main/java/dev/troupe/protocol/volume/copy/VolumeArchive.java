@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 
-/** The volumes in the cluster's backup target, on a control node that has one. Both methods block. */
+/** The volumes in the cluster's backup target, on a control node that has one. All methods block. */
 public interface VolumeArchive {
     /** With the value {@code true}, this annotation of a Node says that it has an archive. */
     String ANNOTATION = "local.troupe.dev/archive";
@@ -20,17 +20,28 @@ public interface VolumeArchive {
     }
 
     /**
-     * Adds a backup of the copy's volume, and deletes its expired ones.
-     *
-     * @param file the content, which may be sparse and does not change meanwhile
-     * @param time the moment that it shows
+     * Since when this node has used the present target and key, by its own clock and rounded down to seconds. It is
+     * {@link Instant#MAX} until {@link #prepare} has reached that target. This reads only local files.
      */
-    void store(VolumeCopy copy, Path file, Instant time) throws IOException;
+    Instant since() throws IOException;
+
+    /** Checks restic and the target, creates the repository, and deletes expired backups. Call it before each unit. */
+    void prepare() throws IOException;
 
     /**
-     * Writes the backup that the copy names as its source into a new sparse file.
+     * Adds a backup of the copy's volume, which counts only if this returns.
      *
-     * @return the moment that it shows
+     * @param content is read once, and not closed
+     * @param time the moment that it shows, which is the same for all members of a unit. It is kept in milliseconds
      */
-    Instant fetch(VolumeCopy copy, Path file) throws IOException;
+    void store(VolumeCopy copy, VolumeBlocks content, Instant time) throws IOException;
+
+    /**
+     * For each order, the time of the backup that it names as its source. The latest backup of a volume is the newest whose whole
+     * unit is stored. If one order names the id of a backup that has a unit, the others get that instant.
+     */
+    List<Instant> find(List<VolumeCopy> unit) throws IOException;
+
+    /** Streams the backup of the copy's volume that {@link #find} has found. Reading fails if it is damaged. */
+    VolumeBlocks open(VolumeCopy copy, Instant time) throws IOException;
 }
