@@ -1,6 +1,8 @@
 package dev.troupe.cli.backup;
 
 import com.typesafe.config.ConfigFactory;
+import dev.troupe.api.Resources;
+import dev.troupe.backup.VolumeBackup;
 import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ScratchFolder;
@@ -9,6 +11,8 @@ import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.TrialRestoration;
 import dev.troupe.protocol.history.VerificationError;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +22,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +46,18 @@ public final class BackupTrial {
             Path key = secretsKey.isPresent() ? secretsKey.get() : randomKey(folder);
             return TrialRestoration.run(settings(folder, key), source, options, each);
         }
+    }
+
+    /** The claims whose volumes the restored cluster backs up, but could not get back from these backups. */
+    public static List<String> claimsWithoutBackup(List<StoredObject> restored, List<VolumeBackup> backups) {
+        Map<String, VolumeBackup> latest = VolumeBackup.latest(backups);
+        return restored.stream()
+                .filter(object -> object.key().resource().equals(Resources.VOLUME_COPIES))
+                .map(object -> new VolumeCopy(object.view()))
+                .filter(order -> order.purpose() == VolumeCopy.Purpose.BACKUP && order.follows())
+                .filter(order -> !latest.containsKey(order.volume()))
+                .map(VolumeCopy::claim)
+                .toList();
     }
 
     private static PersistenceSettings settings(Path folder, Path key) {

@@ -17,6 +17,8 @@ import dev.troupe.storage.snapshot.plan.CopySteps;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -37,6 +39,27 @@ public record VolumeImport(VolumeBackup backup, String namespace, String node, S
                 namespace,
                 node,
                 "import-" + backup.id() + '-' + UUID.randomUUID().toString().substring(0, RANDOM_DIGITS));
+    }
+
+    /** Refuses to guess among several volumes: a claim that was deleted and created again has a newer backup, which is empty. */
+    public static Optional<VolumeBackup> choose(List<VolumeBackup> all, String claim, String id) {
+        List<VolumeBackup> own =
+                all.stream().filter(backup -> backup.claim().equals(claim)).toList();
+        if (own.isEmpty() || !id.equals(VolumeBackup.LATEST)) {
+            return own.stream().filter(backup -> backup.hasId(id)).findFirst();
+        }
+        String remedy = "; choose a backup from troupe backup volumes, and name it with --backup ID";
+        List<String> volumes = own.stream().map(VolumeBackup::volume).distinct().toList();
+        if (volumes.size() > 1) {
+            throw new IllegalArgumentException(
+                    claim + " has had the volumes " + String.join(", then ", volumes) + remedy);
+        }
+        VolumeBackup latest = VolumeBackup.latest(all).get(volumes.getFirst());
+        if (latest == null || !own.contains(latest)) {
+            throw new IllegalArgumentException("the volume of " + claim
+                    + " has got another claim, or the backups of its pod's other volumes are missing" + remedy);
+        }
+        return Optional.of(latest);
     }
 
     /** A quantity that is enough for the volume. */

@@ -9,6 +9,7 @@ import dev.troupe.pki.client.RestClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ public final class BackupImportVolumeCommand implements Callable<Integer> {
     private @Nullable String target;
 
     @Option(names = "--backup", paramLabel = "ID", description = "The backup to use (default: the latest).")
-    private String id = "latest";
+    private String id = VolumeBackup.LATEST;
 
     @Option(
             names = {"-n", "--namespace"},
@@ -75,14 +76,13 @@ public final class BackupImportVolumeCommand implements Callable<Integer> {
     }
 
     private VolumeBackup find(Archive archive) throws IOException {
-        for (VolumeBackup backup : archive.volumes().list().reversed()) {
-            if (backup.claim().equals(claim) && backup.matches(id)) {
-                return backup;
-            }
+        Optional<VolumeBackup> found = VolumeImport.choose(archive.volumes().list(), claim, id);
+        if (found.isPresent()) {
+            return found.get();
         }
         // A wrong key or target has its own message.
         archive.existingFulls();
-        throw new IOException(archive + " has no backup " + (id.equals("latest") ? "" : id + ' ') + "of the claim "
-                + claim + "; see troupe backup volumes");
+        throw new IOException(archive + " has no backup " + (id.equals(VolumeBackup.LATEST) ? "" : id + ' ')
+                + "of the claim " + claim + "; see troupe backup volumes");
     }
 }

@@ -65,22 +65,27 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         if (source != null && !BackupPlace.isNamedBy(source)) {
             Path file = Path.of(source);
             Map<String, byte[]> secretKeys = SecretKeysFile.find(file, keys);
-            return verify(
+            return report(restore(
                     file,
                     new Restoration.Options(secretKeys, false, moment),
-                    options.node().map(settings -> settings.node().secretsKey()));
+                    options.node().map(settings -> settings.node().secretsKey())));
         }
         try (Archive archive = options.open(source);
                 Download download = new Download(archive, moment)) {
             Download.Journal journal = download.journal(System.err::println);
-            int code = verify(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());
-            verify(archive.volumes());
-            return code;
+            TrialRestoration.Result result =
+                    restore(journal.file(), new Restoration.Options(journal.keys(), false, moment), Optional.empty());
+            int code = report(result);
+            List<VolumeBackup> backups = archive.volumes().list();
+            verify(archive.volumes(), backups);
+            List<String> missing = BackupTrial.claimsWithoutBackup(result.objects(), backups);
+            missing.forEach(claim -> System.out.println(
+                    "the volume of " + claim + " has no complete backup here; see troupe volume list"));
+            return missing.isEmpty() ? code : 1;
         }
     }
 
-    private static void verify(VolumeRepository volumes) throws IOException {
-        List<VolumeBackup> backups = volumes.list();
+    private static void verify(VolumeRepository volumes, List<VolumeBackup> backups) throws IOException {
         if (backups.isEmpty()) {
             System.out.println("there are no backups of volumes");
             return;
@@ -88,7 +93,9 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         System.err.println("reading the backups of volumes");
         volumes.check();
         Map<String, VolumeBackup> latest = new TreeMap<>();
-        backups.forEach(backup -> latest.put(backup.claim() + " (" + backup.volume() + ')', backup));
+        VolumeBackup.latest(backups)
+                .values()
+                .forEach(backup -> latest.put(backup.claim() + " (" + backup.volume() + ')', backup));
         latest.forEach((name, backup) -> {
             Duration age = Duration.between(backup.time(), Instant.now());
             System.out.printf(
@@ -97,14 +104,17 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         });
     }
 
-    private static int verify(Path file, Restoration.Options options, Optional<Path> secretsKey)
+    private static TrialRestoration.Result restore(Path file, Restoration.Options options, Optional<Path> secretsKey)
             throws IOException, SQLException {
         System.err.println("restoring into a temporary database");
-        TrialRestoration.Result result = BackupTrial.run(
+        return BackupTrial.run(
                 file,
                 options,
                 secretsKey,
                 error -> System.out.println(error.object() + " at revision " + error.revision() + ": " + error.what()));
+    }
+
+    private static int report(TrialRestoration.Result result) {
         long differences = result.verification().differences();
         if (!result.restored().erased().isEmpty()) {
             System.out.println("without the deleted Secrets "

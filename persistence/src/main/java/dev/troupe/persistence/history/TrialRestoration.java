@@ -24,7 +24,7 @@ public final class TrialRestoration {
     private TrialRestoration() {}
 
     /** What the trial has restored, and what the replay has found. */
-    public record Result(Restoration.Restored restored, VerificationResult verification) {}
+    public record Result(Restoration.Restored restored, VerificationResult verification, List<StoredObject> objects) {}
 
     /** @param settings of an empty database that nobody else uses */
     public static Result run(
@@ -38,7 +38,8 @@ public final class TrialRestoration {
             RowCipher cipher =
                     RowCipher.open(database, KeyEncryptionKey.read(Path.of(settings.secretsKeyFile())), true);
             try (Snapshot snapshot = Snapshot.open(database, cipher)) {
-                return new Result(restored, new Verification(snapshot, newest(snapshot), each).run());
+                ChangeFeed.Listing newest = newest(snapshot);
+                return new Result(restored, new Verification(snapshot, newest, each).run(), newest.objects());
             }
         });
     }
