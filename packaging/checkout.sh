@@ -36,6 +36,9 @@ systemd-nspawn systemd-container systemd-container
 websocketd websocketd websocketd
 pg_ctlcluster postgresql postgresql-server
 openssl openssl openssl
+mkfs.btrfs btrfs-progs btrfs-progs
+rsync rsync rsync
+sshd openssh-server openssh-server
 restic restic restic"
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor
 jq jq jq

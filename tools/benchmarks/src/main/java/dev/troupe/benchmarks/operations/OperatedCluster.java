@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Control nodes from a package, with the site and the database. What an earlier run has set up is left as it is. */
 record OperatedCluster(Machines machines, PrintStream log) {
     /** Only guards against a hang: copying a volume on a busy host takes many minutes. */
-    static final Duration TIMEOUT = Duration.ofMinutes(30);
+    static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("troupe.operations.timeout-minutes", 30));
 
     private static final String ADMIN = "/etc/troupe/admin.conf";
 
@@ -81,6 +81,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
 
     CommitRecorder deployDatabase(double gigabytes) throws IOException, InterruptedException, SQLException {
         if (kubectl("get statefulset --output=name").isEmpty()) {
+            setPolicy("backup=off");
             apply(manifests("database.yaml")
                     .replace("$SIZE", Math.round(1.5 * gigabytes + 3) + "Gi")
                     .replace("$ADDRESS", CommitRecorder.ADDRESS));
@@ -88,6 +89,11 @@ record OperatedCluster(Machines machines, PrintStream log) {
         await("the database answers", () -> CommitRecorder.isReachable(log));
         note("filling the database");
         return new CommitRecorder(gigabytes);
+    }
+
+    /** An annotation of the class reaches both claims at once. */
+    void setPolicy(String annotation) throws InterruptedException {
+        kubectl("annotate --overwrite storageclass/standard local.troupe.dev/" + annotation);
     }
 
     private static String manifests(String name) throws IOException {
@@ -121,6 +127,10 @@ record OperatedCluster(Machines machines, PrintStream log) {
         await(
                 "the cluster can lose a node",
                 () -> running().attempt("troupe", "status").output().contains("survives the loss of 1"));
+    }
+
+    TestMachine machine(String node) {
+        return machines.machine(Integer.parseInt(node.substring(1)));
     }
 
     TestMachine running() {

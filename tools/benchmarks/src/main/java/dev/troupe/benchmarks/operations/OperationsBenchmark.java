@@ -1,5 +1,6 @@
 package dev.troupe.benchmarks.operations;
 
+import dev.troupe.api.Failures;
 import dev.troupe.benchmarks.measure.Waiting;
 import dev.troupe.benchmarks.operations.OperatorSteps.Step;
 import dev.troupe.benchmarks.peer.NetworkNamespace;
@@ -32,9 +33,9 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true)
 public final class OperationsBenchmark implements Callable<Integer> {
     private static final String ROW =
-            "| %-14s | %-4s | %-6s | %-4s | %-17s | %-17s | %-17s | %-17s | %-17s | %-21s | %-4s |%n";
+            "| %-16s | %-4s | %-6s | %-4s | %-17s | %-17s | %-17s | %-17s | %-17s | %-21s | %-4s | %s |%n";
     private static final String COLUMNS =
-            "step,node,time,load,new connections,kept alive,download,WebSocket,commits,longest commit (rest),lost";
+            "step,node,time,load,new connections,kept alive,download,WebSocket,commits,longest commit (rest),lost,remark";
 
     @Option(names = "--package", paramLabel = "DEB", description = "The package to install on new machines.")
     private @Nullable Path deb;
@@ -61,6 +62,8 @@ public final class OperationsBenchmark implements Callable<Integer> {
     @Option(names = "--remove", description = "Only removes the machines that --keep has left.")
     private boolean remove;
 
+    private boolean hasFailed;
+
     @Override
     public Integer call() throws IOException, InterruptedException, SQLException {
         Path disks = Files.createDirectories(directory).toRealPath().resolve("troupe-disks");
@@ -79,7 +82,7 @@ public final class OperationsBenchmark implements Callable<Integer> {
                 machines.close();
             }
         }
-        return 0;
+        return hasFailed ? 1 : 0;
     }
 
     private void check(Path disks) {
@@ -117,7 +120,7 @@ public final class OperationsBenchmark implements Callable<Integer> {
         System.out.println(cluster.shell(cluster.running(), "troupe --version") + ", site at " + address);
         System.out.println("Each client shows its failed and total attempts, and its longest outage.");
         System.out.printf(ROW, (Object[]) COLUMNS.split(","));
-        OperatorSteps operator = new OperatorSteps(cluster, address, upgrade);
+        OperatorSteps operator = new OperatorSteps(cluster, new DatabaseCopies(cluster), address, upgrade);
         List<Step> chosen = steps.isEmpty()
                 ? Stream.of(Step.values()).filter(this::isPossible).toList()
                 : steps;
@@ -128,14 +131,25 @@ public final class OperationsBenchmark implements Callable<Integer> {
                 measure(Step.REST, operator, traffic);
             }
             for (Step step : chosen) {
-                measure(step, operator, traffic);
+                try (AutoCloseable _ = () -> operator.cleanUp(step)) {
+                    measure(step, operator, traffic);
+                } catch (InterruptedException e) {
+                    throw e;
+                } catch (Exception e) {
+                    if (Thread.interrupted()) {
+                        throw new InterruptedException(Failures.text(e));
+                    }
+                    hasFailed = true;
+                    System.err.println("bench: the step " + step + " has failed: " + Failures.text(e));
+                    e.printStackTrace(cluster.log());
+                }
             }
         }
     }
 
     private static void measure(Step step, OperatorSteps operator, UserTraffic traffic)
-            throws IOException, InterruptedException {
-        if (step == Step.BACKUP || step == Step.PROMOTE) {
+            throws IOException, InterruptedException, SQLException {
+        if (step.needsDatabase()) {
             operator.prepare(step);
             traffic.awaitSuccess();
         }
@@ -143,16 +157,24 @@ public final class OperationsBenchmark implements Callable<Integer> {
         operator.cluster().note("step " + step + " begins");
         traffic.reset();
         long began = System.nanoTime();
-        String time = "failed";
+        List<Object> cells = new ArrayList<>(List.of(step, target.name()));
+        String remark = "failed";
         try {
-            operator.perform(step, target);
-            operator.cluster().awaitHealthy();
-            traffic.awaitSuccess();
-            time = Math.round(Waiting.secondsSince(began)) + " s";
+            double seconds;
+            try {
+                operator.perform(step, target);
+                seconds = Waiting.secondsSince(began);
+                operator.cluster().awaitHealthy();
+                traffic.awaitSuccess();
+            } finally {
+                cells.add(Math.round(Waiting.secondsSince(began)) + " s");
+                cells.add(
+                        Math.round(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()));
+                cells.addAll(traffic.take(step == Step.REST));
+            }
+            remark = operator.check(step, target, seconds);
         } finally {
-            long load = Math.round(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
-            List<Object> cells = new ArrayList<>(List.of(step, target.name(), time, load));
-            cells.addAll(traffic.take(step == Step.REST));
+            cells.add(remark);
             System.out.printf(ROW, cells.toArray());
             operator.cluster().log().printf(ROW, cells.toArray());
         }

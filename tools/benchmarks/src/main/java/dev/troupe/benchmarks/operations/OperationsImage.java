@@ -29,7 +29,7 @@ final class OperationsImage {
             home=/usr/lib/postgresql/$version
             programs="/usr/bin/websocketd $home/bin/postgres $home/bin/initdb"
             ldd $programs | grep -o '/[^ :]*' | sort -u
-            find -L $home/lib/plpgsql.so $home/lib/dict_snowball.so /usr/share/postgresql/$version /usr/share/zoneinfo/UTC -type f
+            find -L $home/lib/plpgsql.so $home/lib/amcheck.so $home/lib/dict_snowball.so /usr/share/postgresql/$version /usr/share/zoneinfo/UTC -type f
             """;
 
     private OperationsImage() {}

@@ -5,21 +5,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator does to the cluster, as the manual describes it, and what befalls the cluster. */
 record OperatorSteps(
         OperatedCluster cluster,
+        DatabaseCopies volumes,
         String siteAddress,
         @Nullable Path upgrade) {
     private static final Duration REST = Duration.ofSeconds(15);
     private static final Duration POWER_OFF = Duration.ofSeconds(30);
-    private static final String ANNOTATE = "annotate --overwrite pvc/data local.troupe.dev/";
 
     /** In the default order. The standby copy comes late, because it stays and affects the steps after it. */
     enum Step {
@@ -31,14 +32,18 @@ record OperatorSteps(
         POWER_CUT,
         DRAIN,
         UPGRADE,
+        RESTART_DATABASE,
         SNAPSHOT,
+        UNDO,
         BACKUP,
+        RESTORE,
         DRAIN_DATABASE,
+        TRANSFER,
         STANDBY,
         PROMOTE;
 
         boolean needsDatabase() {
-            return compareTo(SNAPSHOT) >= 0;
+            return compareTo(RESTART_DATABASE) >= 0;
         }
 
         @Override
@@ -50,7 +55,7 @@ record OperatorSteps(
     /** Does what a step needs, but what does not count for it. */
     void prepare(Step step) throws IOException, InterruptedException {
         for (TestMachine machine : cluster.machines().all()) {
-            if (step == Step.BACKUP
+            if ((step == Step.BACKUP || step == Step.RESTORE)
                     && !machine.shell("grep ^troupe.backup.place /etc/troupe/node.conf")
                             .ok()) {
                 cluster.shell(
@@ -58,8 +63,40 @@ record OperatorSteps(
                 restart(machine, "systemctl restart troupe");
             }
         }
-        if (step == Step.PROMOTE) {
-            awaitStandbyUpdates(1);
+        switch (step) {
+            case UNDO -> volumes.snapshot();
+            case BACKUP -> volumes.deleteBackups();
+            case RESTORE -> volumes.backUp();
+            case TRANSFER -> volumes.end("Standby");
+            case STANDBY, PROMOTE -> volumes.awaitStandbyUpdates(1);
+            default -> {}
+        }
+    }
+
+    /** Checks the outcome of a step that was performed in so many seconds, and returns a remark for its row. */
+    String check(Step step, TestMachine target, double seconds) throws IOException, InterruptedException, SQLException {
+        if (step == Step.DRAIN_DATABASE && target(step).equals(target)) {
+            throw new IOException("the volumes have not moved: " + cluster.kubectl("get volumeoperations"));
+        }
+        return switch (step) {
+            case UNDO, RESTORE, PROMOTE -> volumes.amcheck();
+            case TRANSFER -> volumes.compareWithRsync(target, seconds);
+            default -> "";
+        };
+    }
+
+    /** Frees the disk, also after a failure. A backup stays for the step restore, and standby copies stay for promote. */
+    void cleanUp(Step step) throws IOException, InterruptedException {
+        if (step.needsDatabase()) {
+            cluster.note(cluster.kubectl("get volumeoperations,volumecopies"));
+            cluster.setPolicy("snapshots=off");
+            cluster.kubectl("delete volumeoperations,volumesnapshots --all");
+        }
+        if (step == Step.RESTORE) {
+            volumes.deleteBackups();
+        }
+        if (step == Step.RESTORE || step == Step.PROMOTE) {
+            troupe("volume orphans | awk 'NR > 1 {print $1}' | xargs -r troupe volume remove");
         }
     }
 
@@ -68,8 +105,7 @@ record OperatorSteps(
         if (!step.needsDatabase()) {
             return cluster.machines().holderOf(siteAddress);
         }
-        String node = cluster.kubectl("get pod database-0 --output=jsonpath={.spec.nodeName}");
-        return cluster.machines().machine(Integer.parseInt(node.substring(1)));
+        return cluster.machine(cluster.kubectl("get pod database-0 --output=jsonpath={.spec.nodeName}"));
     }
 
     void perform(Step step, TestMachine target) throws IOException, InterruptedException {
@@ -92,8 +128,11 @@ record OperatorSteps(
                 powerOn(target);
             }
             case DRAIN, DRAIN_DATABASE -> {
-                cluster.kubectl("drain --ignore-daemonsets " + target.name());
-                cluster.kubectl("uncordon " + target.name());
+                try {
+                    cluster.kubectl("drain --ignore-daemonsets " + target.name());
+                } finally {
+                    cluster.kubectl("uncordon " + target.name());
+                }
             }
             case UPGRADE -> {
                 Files.copy(
@@ -102,9 +141,17 @@ record OperatorSteps(
                         StandardCopyOption.REPLACE_EXISTING);
                 cluster.note(cluster.shell(target, "troupe upgrade apply new.deb 2>&1"));
             }
-            case SNAPSHOT -> snapshot();
-            case BACKUP -> backUp(target);
-            case STANDBY -> awaitStandbyUpdates(3);
+            case RESTART_DATABASE -> cluster.kubectl("delete pod database-0");
+            case SNAPSHOT -> volumes.snapshot();
+            case UNDO ->
+                troupe("undo -n default --volumes --yes --to=" + Instant.now().truncatedTo(ChronoUnit.SECONDS));
+            case BACKUP -> volumes.backUp();
+            case RESTORE -> {
+                troupe("volume restore pvc/data --yes");
+                cluster.setPolicy("backup=off");
+            }
+            case TRANSFER -> volumes.awaitStandbyUpdates(1);
+            case STANDBY -> volumes.awaitStandbyUpdates(3);
             case PROMOTE -> promote(target);
         }
     }
@@ -128,45 +175,21 @@ record OperatorSteps(
         cluster.awaitReady(machine);
     }
 
-    private void snapshot() throws IOException, InterruptedException {
-        cluster.apply("""
-                apiVersion: snapshot.storage.k8s.io/v1
-                kind: VolumeSnapshot
-                metadata: {name: data}
-                spec: {source: {persistentVolumeClaimName: data}}
-                """);
-        cluster.kubectl("wait volumesnapshot/data --for=jsonpath={.status.readyToUse}=true --timeout=3m");
-        cluster.kubectl("delete volumesnapshot/data --ignore-not-found");
-    }
-
-    /** Looks at restic's files, because repeating {@code troupe backup volumes} would load the host. */
-    private void backUp(TestMachine machine) throws InterruptedException {
-        String list = "find " + TestMachine.SHARED + " -path '*/snapshots/*'";
-        String before = machine.shell(list).output();
-        cluster.kubectl(ANNOTATE + "backup=" + (before.isEmpty() ? "24h" : "1m"));
-        OperatedCluster.await(
-                "the volume has a new backup",
-                () -> !machine.shell(list).output().equals(before));
-        cluster.kubectl(ANNOTATE + "backup=off");
-    }
-
-    private void awaitStandbyUpdates(int count) throws InterruptedException {
-        cluster.kubectl(ANNOTATE + "standby=30s");
-        Set<String> times = new HashSet<>(Set.of(""));
-        OperatedCluster.await("the standby copy is updated", () -> {
-            times.add(cluster.kubectl(
-                    "get volumecopies --output=jsonpath={.items[?(@.spec.purpose==\"Standby\")].status.contentTime}"));
-            return times.size() > count;
-        });
+    private void troupe(String arguments) throws IOException {
+        cluster.note(cluster.shell(cluster.running(), "troupe " + arguments + " 2>&1"));
     }
 
     private void promote(TestMachine machine) throws IOException, InterruptedException {
         String taint = "taint --overwrite node " + machine.name() + " node.kubernetes.io/out-of-service=true:NoExecute";
         cutPower(machine);
         cluster.kubectl(taint);
-        cluster.note(cluster.shell(cluster.running(), "troupe volume promote pvc/data --yes"));
-        OperatedCluster.await("the database answers", () -> CommitRecorder.isReachable(cluster.log()));
-        powerOn(machine);
-        cluster.kubectl(taint + '-');
+        try {
+            troupe("volume promote pvc/data --yes");
+            cluster.setPolicy("standby=off");
+            OperatedCluster.await("the database answers", () -> CommitRecorder.isReachable(cluster.log()));
+        } finally {
+            powerOn(machine);
+            cluster.kubectl(taint + '-');
+        }
     }
 }

@@ -1,9 +1,13 @@
 apiVersion: v1
 kind: PersistentVolumeClaim
-metadata:
-  name: data
-  # Only the step "backup" makes one.
-  annotations: {local.troupe.dev/backup: "off"}
+metadata: {name: log}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 3Gi}}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data}
 spec:
   accessModes: [ReadWriteOnce]
   resources: {requests: {storage: $SIZE}}
@@ -18,7 +22,9 @@ spec:
     metadata: {labels: {app: database}}
     spec:
       securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      volumes:
+        - {name: data, persistentVolumeClaim: {claimName: data}}
+        - {name: log, persistentVolumeClaim: {claimName: log}}
       containers:
         - name: database
           image: operations:1
@@ -27,11 +33,11 @@ spec:
             - sh
             - -ec
             - |
-              [ -d $PGDATA ] || initdb --username=postgres
+              [ -d $PGDATA ] || initdb --username=postgres --waldir=/log/wal --data-checksums
               chmod 700 $PGDATA
               echo 'host all all all trust' >$PGDATA/pg_hba.conf
-              exec postgres -h 0.0.0.0 -k '' -c jit=off
-          volumeMounts: [{name: data, mountPath: /data}]
+              exec postgres -h 0.0.0.0 -k '' -c jit=off -c wal_level=minimal -c max_wal_senders=0
+          volumeMounts: [{name: data, mountPath: /data}, {name: log, mountPath: /log}]
           resources: {requests: {cpu: 500m}}
           readinessProbe: {tcpSocket: {port: 5432}, periodSeconds: 2, timeoutSeconds: 10}
           # After SIGTERM, PostgreSQL would wait for its clients to leave.
