@@ -365,9 +365,9 @@ roles:
     rules:
       - read,create,patch,delete troupe.dev volumeoperations,volumecopies
       - patch troupe.dev volumeoperations/status
-      - read,patch core persistentvolumes
+      - read,patch core persistentvolumes,persistentvolumeclaims
       - read,patch,delete core pods
-      - read core nodes,namespaces,persistentvolumeclaims
+      - read core nodes,namespaces
       - read storage.k8s.io storageclasses
       - read,create snapshot.storage.k8s.io volumesnapshots
       - read snapshot.storage.k8s.io volumesnapshotcontents

@@ -36,11 +36,14 @@ types:
   - {name: copyName, type: string, description: "The VolumeCopy with the new content, unless the volume moves."}
   - {name: copyNodeName, type: string, description: The node that has that copy.}
   - {name: hadPods, type: boolean, description: Whether pods wanted the volume when it was copied.}
+  - {name: keepsClosed, type: boolean, description: "Whether the volumes stay closed after a failure, because only some may have been replaced."}
   - {name: message, type: string, description: "What it waits for, or its result."}
   - {name: nodeName, type: string, description: The node that gets the volume.}
-  - {name: otherVolumeNames, type: "[]string", description: "The PersistentVolumes that move too, because the same pods use them."}
+  - {name: otherCopies, type: "[]string", description: "For Revert and Promote, the new content of each of otherVolumeNames, as NODE/COPY."}
+  - {name: otherVolumeNames, type: "[]string", description: "The PersistentVolumes that are moved or replaced too, because the same pods use them."}
   - {name: phase, type: string, description: "Pending, Copying, Stopping, Switching, Starting, Succeeded or Failed."}
   - {name: phaseTime, type: string, description: "When the phase began, in RFC 3339."}
+  - {name: progressTime, type: string, description: "When copiedBytes last changed, in RFC 3339."}
   - {name: sourceNodeName, type: string, description: The node that had the volume.}
   - {name: totalBytes, type: long, description: How much the current or last transfer has to compare.}
   - {name: undoSnapshotName, type: string, description: The VolumeSnapshot with the content that was replaced.}

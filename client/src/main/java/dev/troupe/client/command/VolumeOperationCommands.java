@@ -8,10 +8,13 @@ import dev.troupe.client.volume.OperationFollower;
 import dev.troupe.client.volume.VolumeClient;
 import dev.troupe.host.terminal.TerminalText;
 import dev.troupe.pki.client.RestClient;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,6 +42,8 @@ final class VolumeOperationCommands {
                 description = "The claim's namespace (default: that of the context).")
         private @Nullable String namespace;
 
+        private final Map<String, String> annotations = new HashMap<>();
+
         private int run(String type, Preparation preparation) throws IOException, InterruptedException {
             String name = VolumeClient.claimName(claim);
             String home = cluster.namespace(UndoCommand.given("--namespace", namespace));
@@ -49,6 +54,7 @@ final class VolumeOperationCommands {
                 spec.removeIf(value -> value.asText().isEmpty());
                 OperationFollower run = new OperationFollower(
                         api, home, spec, PAUSE, line -> System.err.println(TerminalText.line(line)));
+                annotations.forEach(run::annotate);
                 System.out.println(TerminalText.line(run.run()));
             }
             return 0;
@@ -111,10 +117,19 @@ final class VolumeOperationCommands {
         @Override
         public Integer call() throws IOException, InterruptedException {
             String chosen = UndoCommand.given("--node", node);
-            return target.run(
-                    "Promote",
-                    (spec, volumes, claim) ->
-                            agree(ExpectedLoss.ofPromotion(claim, volumes.copies(), chosen, Instant.now()), spec, yes));
+            return target.run("Promote", (spec, volumes, claim) -> {
+                var copies = volumes.copies();
+                ExpectedLoss loss;
+                try {
+                    loss = ExpectedLoss.ofPromotion(claim, copies, chosen, Instant.now());
+                    System.err.println("If its pods have other volumes with standby copies, they are promoted too.");
+                } catch (IllegalStateException none) {
+                    String home = volumes.promotedTo(claim).orElseThrow(() -> none);
+                    loss = new ExpectedLoss(
+                            home, "The promotion of another claim has taken this volume to " + home + ".");
+                }
+                agree(loss, spec, yes);
+            });
         }
     }
 
@@ -126,6 +141,9 @@ final class VolumeOperationCommands {
     static final class Restore implements Callable<Integer> {
         @Mixin
         private Target target = new Target();
+
+        @Option(names = "--only", description = "Leaves the other volumes of its pods as they are.")
+        private boolean only;
 
         @Option(
                 names = "--backup",
@@ -150,6 +168,11 @@ final class VolumeOperationCommands {
             String chosen = UndoCommand.given("--node", node);
             return target.run("Restore", (spec, volumes, claim) -> {
                 var copies = volumes.copies().orElse(List.of());
+                target.annotations.put(VolumeOperation.RESTORE_ALL, Boolean.toString(!only));
+                if (!only) {
+                    System.err.println(
+                            "If its pods have other volumes with backups, they are restored too, and snapshots keep their present data. --only prevents that.");
+                }
                 agree(ExpectedLoss.ofRestoration(claim, copies, id, chosen, Instant.now()), spec, yes);
                 spec.put("backup", id);
             });

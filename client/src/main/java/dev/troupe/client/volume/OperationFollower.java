@@ -22,6 +22,7 @@ public final class OperationFollower {
     private final RestClient api;
     private final String namespace;
     private final ObjectNode spec;
+    private final ObjectNode metadata = Json.object();
     private final Duration pause;
     private final Consumer<String> progress;
 
@@ -41,6 +42,11 @@ public final class OperationFollower {
                 + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
     }
 
+    /** Gives the operation an annotation. */
+    public void annotate(String key, String value) {
+        metadata.withObject("annotations").put(key, value);
+    }
+
     /**
      * Returns the result, as a line for the user.
      *
@@ -49,7 +55,7 @@ public final class OperationFollower {
     public String run() throws IOException, InterruptedException {
         String path = VolumeClient.GROUP + "/namespaces/" + namespace + "/volumeoperations";
         ObjectNode object = Json.object().put("apiVersion", "troupe.dev/v1").put("kind", "VolumeOperation");
-        object.putObject("metadata").put("name", name);
+        object.set("metadata", metadata.put("name", name));
         RestResponse created = send(api.post(path).body(RestRequest.JSON, object.<JsonNode>set("spec", spec)));
         if (!Json.text(created.body(), "reason").equals("AlreadyExists")) {
             created.orThrow("nothing was changed");
@@ -66,6 +72,9 @@ public final class OperationFollower {
                         "the VolumeOperation " + name + " has failed: " + Json.text(status, "message"));
             }
             if (phase.equals("Succeeded")) {
+                if (status.has("message")) {
+                    progress.accept(phase + ": " + Json.text(status, "message"));
+                }
                 return result(status);
             }
             if (!line(status).equals(said)) {

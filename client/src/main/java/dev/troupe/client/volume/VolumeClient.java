@@ -10,6 +10,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,18 @@ public final class VolumeClient {
     /** Empty if the user may not list them. */
     public Optional<List<VolumeCopy>> copies() throws IOException {
         return items(COPIES).map(all -> all.stream().map(VolumeCopy::new).toList());
+    }
+
+    /** The node to which the promotion of another claim has taken this one too. */
+    public Optional<String> promotedTo(JsonNode claim) throws IOException {
+        return items(GROUP + scope(ObjectMetaView.of(claim).namespace()) + "/volumeoperations")
+                .orElse(List.of())
+                .stream()
+                .filter(each -> each.at("/spec/type").asText().equals("Promote"))
+                .filter(each -> !each.at("/status/phase").asText().equals("Failed"))
+                .filter(each -> Json.texts(each.at("/status/otherVolumeNames")).contains(volumeName(claim)))
+                .max(Comparator.comparing(each -> ObjectMetaView.of(each).creationTimestamp()))
+                .map(each -> each.at("/status/nodeName").asText());
     }
 
     /** @param namespace empty for all */

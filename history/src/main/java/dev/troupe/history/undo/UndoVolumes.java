@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.view.PodView;
 import dev.troupe.apiserver.table.Age;
 import dev.troupe.history.undo.plan.Action;
 import dev.troupe.history.undo.plan.Exclusion;
@@ -17,16 +18,23 @@ import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import dev.troupe.protocol.volume.operation.Replacements;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of an undo that concerns the data of volumes. Only a request with {@code --to} has one. */
 final class UndoVolumes {
@@ -44,13 +52,19 @@ final class UndoVolumes {
     private final List<VolumeRevert> reverts = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
 
+    private final Map<String, SnapshotChoice> choices = new HashMap<>();
+
+    /** For each claim, all that pods tie to it, with itself. */
+    private final Map<String, Set<String>> groups = new HashMap<>();
+
     /** For the user. They change with time, so a confirmation does not cover them. */
     private final List<String> ages = new ArrayList<>();
 
     /** Why the snapshots could not be listed; empty if they were. */
     private String refusal = "";
 
-    private record DataStep(ResourceKey key, VolumeRevert revert, String snapshot, List<String> warnings) {}
+    private record DataStep(
+            ResourceKey key, String volume, VolumeRevert revert, String snapshot, List<String> warnings) {}
 
     /** Reads the claims that the request may concern, and their snapshots. */
     UndoVolumes(UndoApi api, UndoRequest request, UndoHistory history, Instant moment) throws IOException {
@@ -90,6 +104,74 @@ final class UndoVolumes {
         } else if (wanted && !found.missing()) {
             throw ApiException.fromStatus(found.body());
         }
+        readGroups();
+        if (!claim.isEmpty() && found.ok()) {
+            for (String other : companions(found.body())) {
+                RestResponse answer =
+                        api.get("v1", new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, namespace, other));
+                if (!answer.missing()) {
+                    claims.add(answer.orThrow(other).body());
+                }
+            }
+        }
+    }
+
+    private void readGroups() throws IOException {
+        RestResponse pods = api.list("v1", Resources.PODS, namespace);
+        if (wanted && !pods.ok()) {
+            ages.add("It is unknown which volumes belong to the same pods: " + pods.message());
+        }
+        for (JsonNode pod : pods.body().path("items")) {
+            Set<String> group = new TreeSet<>();
+            PodView.of(pod).spec().volumes().stream()
+                    .filter(_ -> !PodView.of(pod).status().isFinished())
+                    .flatMap(volume -> Stream.ofNullable(volume.claimName()))
+                    .forEach(name -> group.addAll(group(name)));
+            group.forEach(name -> groups.put(name, group));
+        }
+    }
+
+    private Set<String> group(String claim) {
+        return groups.getOrDefault(claim, Set.of(claim));
+    }
+
+    /** The claims that go with a named one: those of its pods on request, and all of a replacement that is being undone. */
+    private Set<String> companions(JsonNode claim) {
+        Set<String> names = new TreeSet<>(request.volumes() ? group(name(claim)) : Set.of());
+        ReadySnapshot.last(claim, snapshots, moment)
+                .filter(last -> !last.operation().isEmpty() && SnapshotChoice.hasSiblingSince(last, snapshots, moment))
+                .ifPresent(last -> snapshots.stream()
+                        .filter(each -> ReadySnapshot.of(each)
+                                .filter(last::isSimultaneous)
+                                .isPresent())
+                        .forEach(each -> names.add(each.at("/spec/source/persistentVolumeClaimName")
+                                .asText())));
+        names.remove(name(claim));
+        return names;
+    }
+
+    private static String name(JsonNode claim) {
+        return ObjectMetaView.of(claim).name();
+    }
+
+    /** Version 4 has kept no record on the claim, but the history may still have its operation. */
+    private SnapshotChoice choose(JsonNode claim) throws IOException {
+        NavigableMap<Long, String> replacements = Replacements.of(claim);
+        replacements
+                .headMap(ObjectMetaView.of(claim).creationTimestamp().getEpochSecond())
+                .clear();
+        SnapshotChoice choice = SnapshotChoice.of(claim, snapshots, replacements, moment);
+        ReadySnapshot saved = choice.unexplained().orElse(null);
+        if (saved == null || !wanted) {
+            return choice;
+        }
+        try {
+            VolumeRevert.successor(api, namespace, saved)
+                    .ifPresent(source -> replacements.put(saved.time().getEpochSecond(), source));
+        } catch (ApiException e) {
+            ages.add("The history does not tell what replaced the data of pvc/" + name(claim) + ": " + e.text());
+        }
+        return SnapshotChoice.of(claim, snapshots, replacements, moment);
     }
 
     /** Whether an exclusion names a volume, or its claim, which need not have changed. */
@@ -108,6 +190,7 @@ final class UndoVolumes {
 
     /** @param run tells this undo from all others, also from a later one with the same options */
     void plan(UndoPlan objects, String run, Instant now) throws IOException {
+        List<JsonNode> included = new ArrayList<>();
         for (JsonNode claim : claims) {
             ObjectMetaView metadata = ObjectMetaView.of(claim);
             ResourceKey own = key(Resources.PERSISTENT_VOLUME_CLAIMS, metadata);
@@ -122,13 +205,21 @@ final class UndoVolumes {
                 if (wanted) {
                     notes.add(Note.left(key(DATA, metadata), "it is excluded"));
                 }
-            } else if (wanted) {
-                plan(
-                        claim,
-                        VolumeRevert.of(api, metadata, run, !request.resume().isEmpty()),
-                        now);
             } else {
-                usable(claim).ifPresent(snapshot -> ages.add(describe(metadata, "could go", snapshot, now)));
+                included.add(claim);
+                reverts.add(VolumeRevert.of(
+                        api, metadata, run, wanted && !request.resume().isEmpty()));
+                if (isLocal(claim)) {
+                    choices.put(metadata.name(), choose(claim));
+                }
+            }
+        }
+        for (JsonNode claim : included) {
+            if (wanted) {
+                plan(claim, reverts.get(included.indexOf(claim)), now);
+            } else {
+                usable(name(claim))
+                        .ifPresent(snapshot -> ages.add(describe(ObjectMetaView.of(claim), "could go", snapshot, now)));
             }
         }
         for (Step step : objects.steps()) {
@@ -143,31 +234,48 @@ final class UndoVolumes {
         }
     }
 
-    private void plan(JsonNode claim, VolumeRevert revert, Instant now) throws IOException {
+    private void plan(JsonNode claim, VolumeRevert own, Instant now) throws IOException {
         ObjectMetaView metadata = ObjectMetaView.of(claim);
         ResourceKey key = key(DATA, metadata);
-        Optional<ReadySnapshot> snapshot = usable(claim);
-        reverts.add(revert);
+        Optional<ReadySnapshot> snapshot = usable(key.name());
+        String volume = claim.at("/spec/volumeName").asText();
+        VolumeRevert revert = taker(volume).orElse(own);
+        String begun = revert.snapshot(key.name());
         if (revert.hasSucceeded()) {
-            notes.add(Note.left(key, "this undo has already put back the snapshot " + revert.snapshot()));
-        } else if (!revert.snapshot().isEmpty()) {
-            String waits = "its data is already being replaced with the snapshot " + revert.snapshot();
-            steps.add(new DataStep(key, revert, revert.snapshot(), List.of(waits)));
+            notes.add(Note.left(key, "this undo has already put back the snapshot " + begun));
+        } else if (!begun.isEmpty()) {
+            String waits = "its data is already being replaced with the snapshot " + begun;
+            steps.add(new DataStep(key, volume, revert, begun, List.of(waits)));
         } else if (snapshot.isPresent()) {
             String name = snapshot.get().name();
             ages.add(describe(metadata, "goes", snapshot.get(), now));
             List<String> warnings = new ArrayList<>(List.of("stops its pods, and replaces its data with the snapshot "
                     + name + " of " + snapshot.get().time() + "; a new snapshot keeps the present data"));
-            revert.start(name, true).ifPresent(why -> warnings.add("the cluster would refuse this now: " + why));
-            steps.add(new DataStep(key, revert, name, warnings));
+            for (String other : group(key.name())) {
+                Optional<ReadySnapshot> its = usable(other);
+                if (its.filter(snapshot.get()::isSimultaneous).isEmpty()) {
+                    warnings.add("its pods also use pvc/" + other + ", which "
+                            + its.map(found -> "goes back to another moment, " + found.time())
+                                    .orElse("keeps its present data")
+                            + (request.volumes() ? "" : "; --volumes takes all their volumes back"));
+                }
+            }
+            revert.start(name, "", true).ifPresent(why -> warnings.add("the cluster would refuse this now: " + why));
+            steps.add(new DataStep(key, volume, revert, name, warnings));
         } else {
             notes.add(Note.lost(key, "its data stays as it is, because " + obstacle(claim)));
         }
     }
 
-    private Optional<ReadySnapshot> usable(JsonNode claim) {
-        return ReadySnapshot.last(claim, snapshots, moment)
-                .filter(snapshot -> isLocal(claim) && !snapshot.isOfEarlierClaim(claim));
+    private Optional<VolumeRevert> taker(String volume) {
+        return reverts.stream().filter(revert -> revert.takes(volume)).findFirst();
+    }
+
+    private Optional<ReadySnapshot> usable(String claim) {
+        List<SnapshotChoice> all = group(claim).stream()
+                .flatMap(name -> Stream.ofNullable(choices.get(name)))
+                .toList();
+        return Optional.ofNullable(choices.get(claim)).flatMap(choice -> choice.best(all));
     }
 
     /** The caller may not read PersistentVolumes. The operation refuses the others that are not local. */
@@ -183,8 +291,13 @@ final class UndoVolumes {
         if (!refusal.isEmpty()) {
             return "its snapshots cannot be listed: " + refusal;
         }
+        SnapshotChoice choice = choices.get(name(claim));
+        if (choice != null && !choice.obstacle().isEmpty()) {
+            return choice.obstacle();
+        }
         return "the claim has no ready snapshot from before that moment"
                 + ReadySnapshot.last(claim, snapshots, moment)
+                        .filter(other -> other.isOfEarlierClaim(claim))
                         .map(other -> "; " + ofEarlierClaim(other))
                         .orElse("");
     }
@@ -218,24 +331,40 @@ final class UndoVolumes {
         return notes;
     }
 
-    /** Starts all operations before it waits, so that a pod with several volumes need not stop for each. */
+    /**
+     * Offers each operation the claims that none has taken yet. The controller chooses among them, because this undo may just
+     * have changed the pods. All operations start before it waits for the end of one.
+     */
     void write(BiConsumer<ResourceKey, StepResult> written, Consumer<String> progress) throws IOException {
         List<DataStep> started = new ArrayList<>();
+        Optional<String> blocked = Optional.empty();
         for (DataStep step : steps) {
-            step.revert
-                    .start(step.snapshot, false)
-                    .ifPresentOrElse(why -> written.accept(step.key, StepResult.refused(why)), () -> started.add(step));
+            String others = steps.stream()
+                    .filter(other -> !other.equals(step)
+                            && !other.revert.isUnderWay()
+                            && taker(other.volume).isEmpty())
+                    .map(other -> other.key.name() + "=" + other.snapshot)
+                    .collect(Collectors.joining(","));
+            Optional<String> refused = Optional.empty();
+            if (taker(step.volume).isEmpty()) {
+                refused = blocked.isPresent() ? blocked : step.revert.start(step.snapshot, others, false);
+                if (refused.isEmpty() && !others.isEmpty() && !step.revert.awaitStart(request.timeout())) {
+                    blocked = Optional.of("the VolumeOperation for pvc/" + step.key.name() + " has not started yet");
+                }
+            }
+            refused.ifPresentOrElse(why -> written.accept(step.key, StepResult.refused(why)), () -> started.add(step));
         }
         for (DataStep step : started) {
-            written.accept(step.key, step.revert.await(request.timeout(), progress));
+            written.accept(
+                    step.key, taker(step.volume).orElse(step.revert).await(step.volume, request.timeout(), progress));
         }
     }
 
-    /** For each claim whose data was replaced, the moment whose last snapshot has that data. */
+    /** For the claim of each operation, the moment whose last snapshots have the replaced data. */
     Map<String, Instant> waysBack() throws IOException {
         Map<String, Instant> moments = new LinkedHashMap<>();
         for (VolumeRevert revert : reverts) {
-            revert.safetySnapshot().ifPresent(snapshot -> moments.put(revert.claim(), snapshot.time()));
+            revert.wayBack().ifPresent(time -> moments.put(revert.claim(), time));
         }
         return moments;
     }

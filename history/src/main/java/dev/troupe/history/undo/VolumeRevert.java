@@ -10,9 +10,12 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +23,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The VolumeOperation that takes one volume back to a snapshot. Its name follows from the run of the undo, so a command that
+ * The VolumeOperation that takes a volume, and the others of its pods, back to snapshots. Its name follows from the run of the undo, so a command that
  * resumes the run finds it, and does not replace the content a second time.
  */
 final class VolumeRevert {
@@ -73,26 +76,66 @@ final class VolumeRevert {
         return last;
     }
 
+    /** The snapshot that took the place of the saved content, if the history has a Revert that did so. */
+    static Optional<String> successor(UndoApi api, String namespace, ReadySnapshot saved) throws IOException {
+        return api
+                .history(
+                        "versions",
+                        Map.of("namespace", namespace, "after", saved.time().toString()))
+                .stream()
+                .filter(line -> Json.text(line, "resource").equals(Resources.VOLUME_OPERATIONS))
+                .filter(line ->
+                        line.at("/object/status/undoSnapshotName").asText().equals(saved.name()))
+                .filter(line -> line.at("/object/status/phase").asText().equals("Succeeded"))
+                .map(line -> line.at("/object/spec/snapshotName").asText())
+                .filter(name -> !name.isEmpty())
+                .findFirst();
+    }
+
+    boolean isUnderWay() {
+        return !status("volumeName").isEmpty();
+    }
+
     String claim() {
         return claim;
     }
 
     /** Empty before its creation. */
-    String snapshot() {
-        return operation.at("/spec/snapshotName").asText();
+    String snapshot(String ofClaim) {
+        return VolumeOperation.snapshotFor(operation, ofClaim);
+    }
+
+    /** Whether it reverts this volume beside that of its own claim. */
+    boolean takes(String volume) {
+        return Json.texts(operation.at("/status/otherVolumeNames")).contains(volume);
+    }
+
+    /** Waits until it has chosen its volumes, and returns whether it has. */
+    boolean awaitStart(Duration timeout) throws IOException {
+        return hasSucceeded()
+                || UndoApi.waitUntil(
+                        timeout,
+                        () -> !read().at("/status/phase").asText("Pending").equals("Pending"));
     }
 
     boolean hasSucceeded() {
         return status("phase").equals("Succeeded");
     }
 
-    /** Creates the operation unless it exists. Returns the refusal, if there is one. */
-    Optional<String> start(String snapshot, boolean dryRun) throws IOException {
+    /**
+     * Creates the operation unless it exists. Returns the refusal, if there is one.
+     *
+     * @param others see {@link VolumeOperation#REVERT_WITH}
+     */
+    Optional<String> start(String snapshot, String others, boolean dryRun) throws IOException {
         if (!operation.isEmpty()) {
             return Optional.empty();
         }
         ObjectNode object = Json.object().put("apiVersion", API_VERSION).put("kind", "VolumeOperation");
         object.putObject("metadata").put("name", key.name());
+        if (!others.isEmpty()) {
+            Json.child(object, "metadata").putObject("annotations").put(VolumeOperation.REVERT_WITH, others);
+        }
         object.putObject("spec").put("type", "Revert").put("claimName", claim).put("snapshotName", snapshot);
         RestResponse answer = api.create(API_VERSION, key, object, dryRun);
         return answer.ok() || Json.text(answer.body(), "reason").equals("AlreadyExists")
@@ -101,7 +144,7 @@ final class VolumeRevert {
     }
 
     /** Waits for the end, as long as the status changes within each {@code timeout}. */
-    StepResult await(Duration timeout, Consumer<String> progress) throws IOException {
+    StepResult await(String volume, Duration timeout, Consumer<String> progress) throws IOException {
         String name = "the VolumeOperation " + key.name();
         for (String said = ""; !hasSucceeded(); ) {
             if (status("phase").equals("Failed")) {
@@ -117,7 +160,7 @@ final class VolumeRevert {
                         + ", and stays active (" + state() + ')');
             }
         }
-        String safety = status("undoSnapshotName");
+        String safety = safetySnapshot(volume);
         return StepResult.done(safety.isEmpty() ? "" : "the replaced data is in the VolumeSnapshot " + safety);
     }
 
@@ -126,14 +169,24 @@ final class VolumeRevert {
         return operation;
     }
 
-    /** The snapshot of the content that it has replaced. */
-    Optional<ReadySnapshot> safetySnapshot() throws IOException {
-        String name = status("undoSnapshotName");
-        if (!hasSucceeded() || name.isEmpty()) {
+    private String safetySnapshot(String volume) {
+        return takes(volume) ? VolumeOperation.nameFor(operation, "undo", volume) : status("undoSnapshotName");
+    }
+
+    /** The moment by which snapshots had all the content that it has replaced. */
+    Optional<Instant> wayBack() throws IOException {
+        if (!hasSucceeded() || status("undoSnapshotName").isEmpty()) {
             return Optional.empty();
         }
-        ResourceKey snapshot = new ResourceKey(ReadySnapshot.RESOURCE, key.namespace(), name);
-        return ReadySnapshot.of(api.get(ReadySnapshot.API_VERSION, snapshot).body());
+        return api.list(ReadySnapshot.API_VERSION, ReadySnapshot.RESOURCE, key.namespace())
+                .body()
+                .path("items")
+                .valueStream()
+                .flatMap(snapshot -> ReadySnapshot.of(snapshot).stream())
+                .filter(each -> each.name().equals(status("undoSnapshotName"))
+                        || each.operation().equals(ObjectMetaView.of(operation).uid()))
+                .map(ReadySnapshot::time)
+                .max(Comparator.naturalOrder());
     }
 
     private String state() {

@@ -15,6 +15,8 @@ import dev.troupe.apiserver.WrittenHistory;
 import dev.troupe.customresource.CustomDefinition;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import dev.troupe.protocol.volume.operation.Replacements;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -192,5 +194,113 @@ class UndoVolumesTest {
         assertThat(Json.text(undo("to: 3h, 'yes': true, volumes: true"), "repeat"))
                 .endsWith("Z --volumes --resume 10");
         assertThat(operations()).hasSize(1);
+    }
+
+    private long seconds(int hoursAgo) {
+        return Instant.parse(ago(hoursAgo)).getEpochSecond();
+    }
+
+    private void replacements(String text) {
+        server.cluster.edit(
+                new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, "default", "data"),
+                claim -> claim.withObject("/metadata/annotations").put(Replacements.ANNOTATION, text));
+    }
+
+    private void savedBy(String operation, ResourceKey snapshot) {
+        server.cluster.edit(
+                snapshot,
+                tree -> tree.withObject("/metadata/labels")
+                        .put("local.troupe.dev/created-by", "undo")
+                        .put(ReadySnapshot.OPERATION, operation));
+    }
+
+    private static List<String> chosen(JsonNode plan) {
+        return plan.required("steps").findValuesAsText("snapshot");
+    }
+
+    @Test
+    void takesNothingThatAReplacementHasThrownOut() throws Exception {
+        ResourceKey good = snapshot("good", 8, true);
+        snapshot("damaged", 6, true);
+        ResourceKey safety = snapshot("safety", 5, true);
+        savedBy("first", safety);
+        replacements(seconds(5) + "=good");
+        assertThat(chosen(undoClaim(""))).containsExactly("good");
+        assertThat(chosen(undo("object: pvc/data, to: '" + ago(5) + "'"))).containsExactly("safety");
+        server.cluster.erase(safety);
+        assertThat(chosen(undoClaim(""))).containsExactly("good");
+        replacements(seconds(5) + "=@" + seconds(7));
+        assertThat(chosen(undoClaim(""))).as("after a restoration").containsExactly("good");
+        replacements(seconds(5) + "=good");
+        server.cluster.erase(good);
+        assertThat(undoClaim("").at("/notes/0/message").asText()).contains("good, which is gone");
+        snapshot("next", 4, true);
+        assertThat(chosen(undoClaim(""))).containsExactly("next");
+    }
+
+    @Test
+    void asksTheHistoryAboutAReplacementWithoutARecord() throws Exception {
+        snapshot("good", 8, true);
+        snapshot("damaged", 6, true);
+        savedBy("", snapshot("safety", 5, true));
+        assertThat(undoClaim("").at("/notes/0/message").asText()).contains("unknown content");
+        history.delete(
+                WrittenHistory.CONTROLLER, history.write(WrittenHistory.CONTROLLER, Resources.VOLUME_OPERATIONS, """
+                {apiVersion: troupe.dev/v1, kind: VolumeOperation, metadata: {name: old, namespace: default},
+                 spec: {snapshotName: good}, status: {phase: Succeeded, undoSnapshotName: safety}}"""));
+        assertThat(chosen(undoClaim(""))).containsExactly("good");
+    }
+
+    private void addLog() {
+        server.cluster.edit(
+                server.cluster
+                        .put(yaml(CLAIM.replace("name: data", "name: log").replace("Name: v", "Name: w")))
+                        .key(),
+                claim -> Json.child(claim, "metadata").put("creationTimestamp", ago(10)));
+        server.cluster.put(yaml("""
+                {apiVersion: v1, kind: Pod, metadata: {name: db, namespace: default}, spec: {volumes: [
+                 {name: a, persistentVolumeClaim: {claimName: data}}, {name: b, persistentVolumeClaim: {claimName: log}}]}}"""));
+    }
+
+    private ResourceKey snapshotOfLog(String name, int hoursAgo) {
+        ResourceKey key = snapshot(name, hoursAgo, true);
+        server.cluster.edit(key, tree -> tree.withObject("/spec/source").put("persistentVolumeClaimName", "log"));
+        return key;
+    }
+
+    @Test
+    void prefersOneInstantForAPodAndWarnsOfAnythingElse() throws Exception {
+        addLog();
+        snapshot("data-5", 5, true);
+        snapshotOfLog("log-6", 6);
+        assertThat(undoClaim("volumes: true").at("/steps/0/warnings/1").asText())
+                .contains("pvc/log", "another moment");
+        snapshot("data-6", 6, true);
+        JsonNode both = undo("to: 3h, volumes: true");
+        assertThat(chosen(both)).containsExactly("data-6", "log-6");
+        assertThat(both.at("/steps/0/warnings")).hasSize(1);
+        assertThat(chosen(undoClaim(""))).containsExactly("data-5");
+        assertThat(undoClaim("").at("/steps/0/warnings/1").asText()).contains("keeps its present data", "--volumes");
+    }
+
+    @Test
+    void oneOperationTakesBothVolumesAndOneCommandUndoesIt() throws Exception {
+        addLog();
+        snapshot("data-6", 6, true);
+        snapshotOfLog("log-6", 6);
+        FutureTask<JsonNode> run = new FutureTask<>(() -> undoClaim("volumes: true, 'yes': true, timeout: 1m"));
+        Thread.startVirtualThread(run);
+        await().until(() -> !operations().isEmpty());
+        StoredObject operation = operations().getFirst();
+        assertThat(VolumeOperation.snapshotFor(operation.view(), "log")).isEqualTo("log-6");
+        savedBy(operation.header().uid(), snapshot("saved-data", 2, true));
+        savedBy(operation.header().uid(), snapshotOfLog("saved-log", 1));
+        report(operation, "{phase: Succeeded, undoSnapshotName: saved-data, volumeName: v, otherVolumeNames: [w]}");
+
+        assertThat(Json.text(run.get(), "reverse")).isEqualTo("troupe undo pvc/data -n default --to " + ago(1));
+        assertThat(chosen(undoClaim("volumes: true, 'yes': true, resume: '10'")))
+                .isEmpty();
+        assertThat(operations()).hasSize(1);
+        assertThat(chosen(undo("object: pvc/data, to: '" + ago(1) + "'"))).containsExactly("saved-data", "saved-log");
     }
 }

@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -22,8 +23,25 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
     static final String LABEL = "local.troupe.dev/operation";
 
     /** The download of a backup. */
-    static String fetchName(VolumeOperation operation) {
-        return VolumeOperation.name("fetch", operation.object().header().uid());
+    static String fetchName(VolumeOperation operation, String volume) {
+        return VolumeOperation.nameFor(operation.object().view(), "fetch", volume);
+    }
+
+    /** The node and the name of the copy that has a volume's new content. */
+    private List<String> origin(String volume) {
+        int index = operation.volumes().indexOf(volume);
+        if (index == 0 || operation.type() == Type.RESTORE) {
+            return List.of(
+                    operation.status("copyNodeName"),
+                    index == 0 ? operation.status("copyName") : fetchName(operation, volume));
+        }
+        return List.of(operation
+                .object()
+                .view()
+                .at("/status/otherCopies")
+                .path(index - 1)
+                .asText()
+                .split("/", -1));
     }
 
     private String name(String prefix, String volume) {
@@ -36,15 +54,23 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
 
     /** The copy that becomes the volume. */
     Optional<StoredObject> incoming(String volume) {
-        return facts.find(Resources.VOLUME_COPIES, usesStandby() ? operation.status("copyName") : name("next", volume));
+        return facts.find(
+                Resources.VOLUME_COPIES, usesStandby() ? origin(volume).getLast() : name("next", volume));
     }
 
     Optional<StoredObject> former(String volume) {
         return facts.find(Resources.VOLUME_COPIES, name("former", volume));
     }
 
-    Optional<StoredObject> fetched() {
-        return facts.find(Resources.VOLUME_COPIES, fetchName(operation));
+    Optional<StoredObject> fetched(String volume) {
+        return facts.find(Resources.VOLUME_COPIES, fetchName(operation, volume));
+    }
+
+    List<VolumeCopy> fetched() {
+        return operation.volumes().stream()
+                .flatMap(volume -> fetched(volume).stream())
+                .map(OperationCopies::view)
+                .toList();
     }
 
     NextStep createFormer(LocalClaim claim) {
@@ -52,8 +78,14 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
     }
 
     NextStep createFetched(LocalClaim claim) {
-        ObjectNode copy = claim.draftCopy(fetchName(operation), Purpose.SNAPSHOT, operation.status("copyNodeName"));
-        String backup = operation.spec("backup");
+        ObjectNode copy = claim.draftCopy(
+                fetchName(operation, claim.volumeName()), Purpose.SNAPSHOT, operation.status("copyNodeName"));
+        String backup = claim.claim().key().equals(operation.claim()) ? operation.spec("backup") : "";
+        if (operation.volumes().size() > 1) {
+            Json.child(copy, "spec")
+                    .put("unit", operation.status("copyName"))
+                    .put("unitSize", operation.volumes().size());
+        }
         Json.child(copy, "spec").putObject("source").put("backup", backup.isEmpty() ? "latest" : backup);
         return create(copy);
     }
@@ -67,8 +99,8 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                 spec.putObject("source").put("nodeName", operation.source()).put("volumeName", claim.volumeName());
             case REVERT, RESTORE ->
                 spec.putObject("source")
-                        .put("nodeName", operation.status("copyNodeName"))
-                        .put("copyName", operation.status("copyName"));
+                        .put("nodeName", origin(claim.volumeName()).getFirst())
+                        .put("copyName", origin(claim.volumeName()).getLast());
             case PROMOTE -> spec.put("install", Words.of(VolumeCopy.Install.AS_IT_IS));
         }
         return create(copy);
@@ -92,16 +124,14 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
     }
 
     /** Whether the old node is off, or has said whether it has content. */
-    boolean isSourceKnown() {
+    boolean isSourceKnown(String volume) {
         return facts.isFenced(operation.source())
-                || formerPhase() == VolumeCopy.Phase.READY
-                || formerPhase() == VolumeCopy.Phase.LOST;
+                || formerPhase(volume) == VolumeCopy.Phase.READY
+                || formerPhase(volume) == VolumeCopy.Phase.LOST;
     }
 
-    VolumeCopy.Phase formerPhase() {
-        return former(operation.volumes().getFirst())
-                .map(copy -> view(copy).phase())
-                .orElse(VolumeCopy.Phase.PENDING);
+    VolumeCopy.Phase formerPhase(String volume) {
+        return former(volume).map(copy -> view(copy).phase()).orElse(VolumeCopy.Phase.PENDING);
     }
 
     List<VolumeCopy> incoming() {
@@ -117,17 +147,25 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                         || incoming().size() == operation.volumes().size());
     }
 
-    NextStep createUndoSnapshot(ResourceKey key) {
+    /** The snapshot of the content that is replaced. */
+    ResourceKey undoSnapshot(String volume) {
+        String name = VolumeOperation.nameFor(operation.object().view(), "undo", volume);
+        return new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
+    }
+
+    NextStep createUndoSnapshot(LocalClaim claim) {
+        ResourceKey key = undoSnapshot(claim.volumeName());
         ObjectNode snapshot =
                 Json.object().put("apiVersion", "snapshot.storage.k8s.io/v1").put("kind", "VolumeSnapshot");
         snapshot.putObject("metadata")
                 .put("name", key.name())
                 .put("namespace", key.namespace())
                 .putObject("labels")
-                .put("local.troupe.dev/created-by", "undo");
+                .put("local.troupe.dev/created-by", "undo")
+                .put(ReadySnapshot.OPERATION, operation.object().header().uid());
         snapshot.putObject("spec")
                 .putObject("source")
-                .put("persistentVolumeClaimName", operation.claim().name());
+                .put("persistentVolumeClaimName", claim.claim().key().name());
         return new NextStep.Create(key, snapshot);
     }
 

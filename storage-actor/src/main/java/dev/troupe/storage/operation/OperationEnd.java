@@ -2,17 +2,26 @@ package dev.troupe.storage.operation;
 
 import static dev.troupe.storage.operation.OperationCopies.view;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Install;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.Replacements;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 
 /** Tidies up after an operation, however it has ended. It waits for no node, unless that could still replace the volume. */
@@ -23,14 +32,14 @@ final class OperationEnd {
     private OperationEnd() {}
 
     static NextStep next(Facts facts, VolumeOperation operation) {
+        OperationCopies copies = new OperationCopies(facts, operation);
         if (Facts.isHeld(operation)) {
-            OperationCopies copies = new OperationCopies(facts, operation);
+            boolean isOverdue = new OperationReports(facts, operation).hasLasted(OperationRun.PATIENCE);
             return operation.volumes().stream()
                     .flatMap(volume -> release(copies, volume).stream())
                     .findFirst()
-                    .or(() -> copies.fetched()
-                            .filter(copy -> !view(copy).isToBeDiscarded())
-                            .map(NextStep::discard))
+                    .or(() -> leftover(facts, operation))
+                    .or(() -> recordReplacement(copies).filter(_ -> !isOverdue))
                     .orElseGet(() -> NextStep.finalizer(operation.object(), Facts.FINALIZER, false));
         }
         if (operation.object().header().terminating()) {
@@ -46,6 +55,7 @@ final class OperationEnd {
                 .toList();
         return new OperationPods(facts, operation, facts.pods(moved))
                 .deleteMisplaced()
+                .or(() -> recordReplacement(copies))
                 .orElse(new NextStep.Wait(left));
     }
 
@@ -68,13 +78,66 @@ final class OperationEnd {
                 return Optional.of(NextStep.NOTHING);
             }
         }
-        // Without its object, the node keeps the old content as an orphan.
+        boolean staysClosed =
+                copies.operation().phase() == Phase.FAILED && copies.operation().keepsClosed();
         return facts.find(Resources.PERSISTENT_VOLUMES, name)
-                .filter(volume -> VolumeHome.isClosed(volume.view()))
-                .<NextStep>map(volume -> NextStep.holder(volume, facts.home(volume)))
-                .or(() -> copies.former(name)
-                        .filter(copy -> !view(copy).isToBeDiscarded())
-                        .map(NextStep.Delete::new));
+                .filter(volume -> VolumeHome.isClosed(volume.view()) && !staysClosed)
+                .map(volume -> NextStep.holder(volume, facts.home(volume)));
+    }
+
+    /** Without the object of a former volume, the node keeps the old content as an orphan. */
+    private static Optional<NextStep> leftover(Facts facts, VolumeOperation operation) {
+        String uid = operation.object().header().uid();
+        return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
+                .filter(copy -> uid.equals(copy.header().labels().get(OperationCopies.LABEL)))
+                .filter(copy -> !view(copy).isToBeDiscarded())
+                .findFirst()
+                .map(copy -> view(copy).purpose() == VolumeCopy.Purpose.FORMER
+                        ? new NextStep.Delete(copy)
+                        : NextStep.discard(copy));
+    }
+
+    /** Writes the {@link Replacements} of the claims, also for an operation that version 4 has run. */
+    private static Optional<NextStep> recordReplacement(OperationCopies copies) {
+        VolumeOperation operation = copies.operation();
+        ChangeFeed feed = copies.facts().feed();
+        boolean isFresh = Facts.isHeld(operation) && operation.phase() == Phase.SUCCEEDED;
+        Optional<Instant> time = operation.volumes().stream()
+                .flatMap(volume -> feed.find(copies.undoSnapshot(volume)).stream())
+                .flatMap(snapshot -> ReadySnapshot.of(snapshot.view()).stream())
+                .map(ReadySnapshot::time)
+                .max(Comparator.naturalOrder())
+                .or(() -> Optional.of(operation.phaseTime()).filter(_ -> isFresh));
+        for (String volume : operation.volumes()) {
+            LocalClaim claim = LocalClaim.ofVolume(feed, volume).orElse(null);
+            if (claim == null || time.isEmpty() || content(copies, claim).isEmpty()) {
+                continue;
+            }
+            NavigableMap<Long, String> entries = Replacements.of(claim.claim().view());
+            entries.merge(time.get().getEpochSecond(), content(copies, claim), (old, own) -> isFresh ? own : old);
+            String text = Replacements.text(entries);
+            if (!text.equals(claim.claim().metadata().annotation(Replacements.ANNOTATION))) {
+                ObjectNode patch = Json.object();
+                patch.putObject("metadata").putObject("annotations").put(Replacements.ANNOTATION, text);
+                return Optional.of(new NextStep.Merge(claim.claim(), patch));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What a volume holds after the operation; empty if that is unknown. */
+    private static String content(OperationCopies copies, LocalClaim claim) {
+        VolumeOperation operation = copies.operation();
+        if (operation.phase() != Phase.SUCCEEDED) {
+            boolean isUntouched = operation.status("undoSnapshotName").isEmpty();
+            return isUntouched ? copies.undoSnapshot(claim.volumeName()).name() : "";
+        }
+        if (operation.type() == VolumeOperation.Type.REVERT) {
+            return VolumeOperation.snapshotFor(
+                    operation.object().view(), claim.claim().key().name());
+        }
+        String time = operation.status("contentTime");
+        return time.isEmpty() ? "" : "@" + Instant.parse(time).getEpochSecond();
     }
 
     /** Deletes the object of a copy that is discarded, or whose node will not come back to do that. */
@@ -96,8 +159,7 @@ final class OperationEnd {
     static NextStep ofPod(Facts facts, StoredObject pod) {
         boolean isNeeded = LocalClaim.ofPod(facts.feed(), pod).stream()
                 .flatMap(claim -> facts.owner(claim).stream())
-                .anyMatch(owner ->
-                        owner.isDrain() && !owner.isFinished() && owner.phase() != VolumeOperation.Phase.STARTING);
+                .anyMatch(owner -> owner.isDrain() && !owner.isFinished() && owner.phase() != Phase.STARTING);
         return isNeeded || !pod.metadata().finalizers().contains(Facts.POD_FINALIZER)
                 ? NextStep.NOTHING
                 : NextStep.finalizer(pod, Facts.POD_FINALIZER, false);

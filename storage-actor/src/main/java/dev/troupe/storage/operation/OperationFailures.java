@@ -55,7 +55,9 @@ final class OperationFailures {
     private Optional<String> nodeFailure() {
         boolean arePodsAffected =
                 operation.phase() != Phase.COPYING || claims.stream().anyMatch(LocalClaim::isClosed);
-        if (facts.isFenced(target) || (arePodsAffected && !facts.isReady(target))) {
+        // The node may only be restarting, and can then complete what it has begun.
+        boolean mayWait = operation.keepsClosed() && source.equals(target);
+        if (facts.isFenced(target) || (arePodsAffected && !mayWait && !facts.isReady(target))) {
             return Optional.of("the node " + target + " is not ready");
         }
         if (isMove) {
@@ -66,7 +68,7 @@ final class OperationFailures {
         if (!from.isEmpty() && operation.phase() == Phase.COPYING && facts.isFenced(from)) {
             return Optional.of("the node " + from + " is out of service");
         }
-        if (operation.type() == Type.REVERT || facts.isFenced(source)) {
+        if (operation.type() == Type.REVERT || mayWait || facts.isFenced(source)) {
             return Optional.empty();
         }
         if (!facts.isReady(source)) {
@@ -75,7 +77,8 @@ final class OperationFailures {
                             + " off, give it the taint node.kubernetes.io/out-of-service, or delete the Node");
         }
         return Optional.of("the node " + source + " works and has the volume")
-                .filter(_ -> !source.equals(target) && copies.formerPhase() == VolumeCopy.Phase.READY);
+                .filter(_ -> !source.equals(target)
+                        && copies.formerPhase(operation.volumes().getFirst()) == VolumeCopy.Phase.READY);
     }
 
     private Optional<String> copyFailure() {
@@ -88,7 +91,7 @@ final class OperationFailures {
                 && incoming.stream().anyMatch(copy -> copy.phase() == VolumeCopy.Phase.INSTALLED)) {
             return Optional.of("the node " + target + " has completed this before the cluster was restored");
         }
-        return Stream.concat(incoming.stream(), copies.fetched().map(OperationCopies::view).stream())
+        return Stream.concat(incoming.stream(), copies.fetched().stream())
                 .filter(copy -> copy.phase() == VolumeCopy.Phase.LOST || copy.isToBeDiscarded())
                 .findFirst()
                 .map(copy -> "the node " + copy.node() + " does not have the content" + cause(copy));

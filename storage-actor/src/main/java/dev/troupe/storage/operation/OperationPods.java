@@ -31,6 +31,12 @@ record OperationPods(Facts facts, VolumeOperation operation, List<StoredObject> 
                 .toList();
     }
 
+    boolean isAnyScheduled() {
+        return all.stream()
+                .anyMatch(pod ->
+                        !pod.header().nodeName().isEmpty() && !pod.header().terminating());
+    }
+
     /** A user that nothing would bring back. */
     Optional<StoredObject> irreplaceable() {
         return users().stream()

@@ -4,9 +4,11 @@ import static dev.troupe.storage.operation.OperationCopies.cause;
 import static dev.troupe.storage.operation.OperationCopies.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -19,10 +21,8 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The next step of an operation between its start and its end. Each is one write, and follows from the objects alone.
@@ -34,13 +34,12 @@ final class OperationRun {
     /** How long pods stay down for a step that keeps failing. */
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    private static final Duration RECHECK = Duration.ofSeconds(15);
-
     private final Facts facts;
     private final VolumeOperation operation;
     private final OperationCopies copies;
     private final List<LocalClaim> claims;
     private final OperationPods pods;
+    private final OperationReports reports;
     private final String source;
     private final String target;
     private final boolean isMove;
@@ -53,6 +52,7 @@ final class OperationRun {
                 .flatMap(volume -> LocalClaim.ofVolume(facts.feed(), volume).stream())
                 .toList();
         this.pods = new OperationPods(facts, operation, facts.pods(claims));
+        this.reports = new OperationReports(facts, operation);
         this.source = operation.source();
         this.target = operation.target();
         this.isMove = operation.type() == Type.MOVE;
@@ -67,7 +67,7 @@ final class OperationRun {
         }
         Optional<String> failure = new OperationFailures(copies, claims).first();
         if (failure.isPresent()) {
-            return fail(failure.get());
+            return reports.fail(failure.get());
         }
         if (operation.phase() == Phase.COPYING) {
             return copying();
@@ -76,50 +76,88 @@ final class OperationRun {
     }
 
     private NextStep copying() {
-        if (!isMove && operation.type() != Type.REVERT && !copies.isSourceKnown()) {
-            return askSource();
-        }
-        if (operation.type() == Type.RESTORE) {
-            VolumeCopy fetched = copies.fetched().map(OperationCopies::view).orElse(null);
-            if (fetched == null) {
-                return copies.createFetched(first());
-            }
-            if (fetched.phase() != VolumeCopy.Phase.READY) {
-                return progress("fetching the backup on " + fetched.node(), List.of(fetched));
-            }
+        Optional<NextStep> preparation = switch (operation.type()) {
+            case MOVE, REVERT -> Optional.empty();
+            case PROMOTE -> askSource();
+            case RESTORE -> askSource().or(this::fetch);
+        };
+        if (preparation.isPresent()) {
+            return preparation.get();
         }
         for (LocalClaim claim : claims) {
             if (copies.isTargetClearing(claim.volumeName())) {
-                return await("waiting for " + target + " to delete an earlier copy");
+                return reports.await("waiting for " + target + " to delete an earlier copy");
             }
             if (operation.type() != Type.PROMOTE
                     && copies.incoming(claim.volumeName()).isEmpty()) {
                 boolean replaces = operation.type() == Type.REVERT
-                        || (!isMove && source.equals(target) && copies.formerPhase() == VolumeCopy.Phase.READY);
+                        || (!isMove
+                                && source.equals(target)
+                                && copies.formerPhase(claim.volumeName()) == VolumeCopy.Phase.READY);
                 return copies.createIncoming(claim, replaces ? Purpose.REVERT : Purpose.MOVE);
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.READY) || !facts.isReady(target)) {
-            return progress(
+            return reports.progress(
                     facts.isReady(target) ? "copying to " + target : "waiting for " + target, copies.incoming());
         }
         NextStep.Report stopping =
-                enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
+                reports.enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
         stopping.status().put("hadPods", !pods.all().isEmpty());
-        return pods.irreplaceable()
-                .map(this::awaitDeletion)
+        return checkTarget()
+                .or(() -> pods.irreplaceable().map(this::awaitDeletion))
                 .or(() -> operation.isDrain() ? pods.hold() : close())
                 .orElse(stopping);
     }
 
-    private NextStep askSource() {
-        return copies.former(first().volumeName()).isEmpty()
-                ? copies.createFormer(first())
-                : await("asking " + source + " whether it has the volume");
+    private Optional<NextStep> askSource() {
+        return claims.stream()
+                .filter(claim -> !copies.isSourceKnown(claim.volumeName()))
+                .findFirst()
+                .map(claim -> copies.former(claim.volumeName()).isEmpty()
+                        ? copies.createFormer(claim)
+                        : reports.await("asking " + source + " whether it has the volume"));
+    }
+
+    /** First leaves out the other volumes that still have content, unless somebody wants them restored. */
+    private Optional<NextStep> fetch() {
+        OperationUnit unit = new OperationUnit(facts, operation, first());
+        ArrayNode others = Json.array();
+        claims.stream()
+                .skip(1)
+                .filter(claim ->
+                        copies.formerPhase(claim.volumeName()) != VolumeCopy.Phase.READY || unit.isRequested(claim))
+                .forEach(claim -> others.add(claim.volumeName()));
+        if (copies.fetched().isEmpty() && others.size() < claims.size() - 1) {
+            return Optional.of(new NextStep.Report(operation, Json.object().set("otherVolumeNames", others)));
+        }
+        return claims.stream()
+                .filter(claim -> copies.fetched(claim.volumeName()).isEmpty())
+                .findFirst()
+                .map(copies::createFetched)
+                .or(() -> copies.fetched().stream()
+                        .filter(copy -> copy.phase() != VolumeCopy.Phase.READY)
+                        .findFirst()
+                        .map(copy -> reports.progress("fetching the backup on " + copy.node(), copies.fetched())));
+    }
+
+    /** The cluster may have changed while the volumes were copied. */
+    private Optional<NextStep> checkTarget() {
+        if (!isMove || claims.stream().anyMatch(LocalClaim::isClosed)) {
+            return Optional.empty();
+        }
+        String obstacle = operation.isReturn() && pods.isAnyScheduled()
+                ? "its pods no longer wait for a node"
+                : NodeChoice.forMove(facts, operation, facts.group(first()), target)
+                        .obstacle();
+        return obstacle.isEmpty()
+                ? Optional.empty()
+                : Optional.of(reports.fail("the volume stays on " + source + ", because " + obstacle));
     }
 
     private NextStep awaitDeletion(StoredObject pod) {
-        return await("waiting until you delete the pod " + pod.key().name() + ", which no controller would replace");
+        return reports.await(
+                "waiting until you delete the pod " + pod.key().name() + ", which no controller would replace");
     }
 
     private NextStep stopping() {
@@ -127,8 +165,9 @@ final class OperationRun {
         if (operation.isDrain()
                 && !users.isEmpty()
                 && users.stream().noneMatch(pod -> pod.header().terminating())) {
-            return pods.hold()
-                    .orElseGet(() -> await("waiting for the eviction of "
+            return checkTarget()
+                    .or(pods::hold)
+                    .orElseGet(() -> reports.await("waiting for the eviction of "
                             + users.getFirst().key().name()));
         }
         Optional<NextStep> step =
@@ -137,39 +176,55 @@ final class OperationRun {
             return step.get();
         }
         if (!users.isEmpty()) {
-            return await("waiting for the pod " + users.getFirst().key().name() + " to stop");
+            StoredObject pod = users.getFirst();
+            return reports.await(
+                    "waiting for the pod " + pod.key().name() + " to stop",
+                    OperationReports.TIMEOUT.plusSeconds(
+                            Math.clamp(pod.metadata().deletionGracePeriodSeconds(), 0, Integer.MAX_VALUE)));
         }
-        NextStep.Report switching = enter(Phase.SWITCHING, "installing the volume on " + target);
+        NextStep.Report switching = reports.enter(Phase.SWITCHING, "installing the volume on " + target);
+        if (claims.size() > 1 && source.equals(target)) {
+            switching.status().put("keepsClosed", true);
+        }
         return copies.incoming().stream().anyMatch(copy -> copy.purpose() == Purpose.REVERT)
                 ? save(switching)
                 : switching;
     }
 
-    /** Goes on when a snapshot has the content that is about to be replaced. */
+    /** Goes on when snapshots have all content that is about to be replaced. They are taken side by side. */
     private NextStep save(NextStep.Report switching) {
-        String name = VolumeOperation.name("undo", operation.object().header().uid());
-        ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
-        JsonNode status =
-                facts.feed().find(key).map(found -> found.view().path("status")).orElse(null);
-        if (status != null && status.path("readyToUse").asBoolean()) {
-            switching.status().put("undoSnapshotName", name);
-            return switching;
+        NextStep next = switching;
+        for (LocalClaim claim : claims.reversed()) {
+            if (view(copies.incoming(claim.volumeName()).orElseThrow()).purpose() != Purpose.REVERT) {
+                continue;
+            }
+            ResourceKey key = copies.undoSnapshot(claim.volumeName());
+            JsonNode status = facts.feed()
+                    .find(key)
+                    .map(found -> found.view().path("status"))
+                    .orElse(null);
+            if (status != null && status.path("readyToUse").asBoolean()) {
+                switching.status().put("undoSnapshotName", key.name());
+                continue;
+            }
+            String error = status == null
+                    ? "it cannot be created"
+                    : status.at("/error/message").asText();
+            if (reports.hasLasted(error.isEmpty() ? PATIENCE.multipliedBy(6) : PATIENCE)) {
+                return reports.fail(
+                        "the snapshot " + key.name() + " of the present content is not ready" + cause(error));
+            }
+            if (status == null) {
+                return copies.createUndoSnapshot(claim);
+            }
+            next = reports.await("taking a snapshot of the present content" + cause(error));
         }
-        String error = status == null
-                ? "it cannot be created"
-                : status.at("/error/message").asText();
-        if (hasLasted(error.isEmpty() ? PATIENCE.multipliedBy(6) : PATIENCE)) {
-            return fail("the snapshot " + name + " of the present content is not ready" + cause(error));
-        }
-        if (status != null) {
-            return await("taking a snapshot of the present content" + cause(error));
-        }
-        return copies.createUndoSnapshot(key);
+        return next;
     }
 
     private NextStep switching() {
         if (!claims.stream().allMatch(LocalClaim::isClosed)) {
-            return fail("somebody has opened the volume, so the copy may lack its last changes");
+            return reports.fail("somebody has opened the volume, so the copy may lack its last changes");
         }
         for (LocalClaim claim : claims) {
             StoredObject copy = copies.incoming(claim.volumeName()).orElse(null);
@@ -185,17 +240,15 @@ final class OperationRun {
             Optional<VolumeCopy> failing = copies.incoming().stream()
                     .filter(copy -> !copy.message().isEmpty())
                     .findFirst();
-            return failing.isPresent() && hasLasted(PATIENCE)
-                    ? fail("the node " + target + " cannot install the volume" + cause(failing.get()))
-                    : pods.stop().orElseGet(() -> progress("installing the volume on " + target, copies.incoming()));
+            return failing.isPresent() && reports.hasLasted(PATIENCE)
+                    ? reports.fail("the node " + target + " cannot install the volume" + cause(failing.get()))
+                    : pods.stop()
+                            .orElseGet(() -> reports.progress("installing the volume on " + target, copies.incoming()));
         }
         if (source.equals(target)) {
-            return succeed();
+            return reports.succeed(first());
         }
-        if (!isMove && !copies.isSourceKnown()) {
-            return askSource();
-        }
-        return switchOver();
+        return isMove ? switchOver() : askSource().orElseGet(this::switchOver);
     }
 
     private NextStep switchOver() {
@@ -224,57 +277,70 @@ final class OperationRun {
                 return move;
             }
         }
-        return isMove ? enter(Phase.STARTING, "waiting for a pod to start on " + target) : succeed();
+        return isMove
+                ? reports.enter(Phase.STARTING, "waiting for a pod to start on " + target)
+                : reports.succeed(first());
     }
 
     private NextStep starting() {
         String kept = ". The node " + source + " keeps its old copy";
         if (facts.isFenced(target)) {
-            return fail("the node " + target + " is out of service" + kept);
+            return reports.fail("the node " + target + " is out of service" + kept);
         }
         if (operation.object().header().terminating()
                 || claims.size() < operation.volumes().size()) {
-            return enter(Phase.SUCCEEDED, "the volume has moved to " + target + kept);
+            return reports.enter(Phase.SUCCEEDED, "the volume has moved to " + target + kept);
         }
         // No pod can start, and the move that would mend that waits for this one.
         for (LocalClaim other : facts.group(first())) {
             String home = facts.home(other.volume());
             if (!home.equals(target)) {
-                return fail("the volume has moved to " + target + ", but its pods also need the claim "
+                return reports.fail("the volume has moved to " + target + ", but its pods also need the claim "
                         + other.claim().key().name() + " on " + home + ". Move that one too" + kept);
             }
         }
         boolean hadPods = operation.object().view().at("/status/hadPods").asBoolean();
         boolean isProven = pods.all().isEmpty()
-                ? !hadPods || hasLasted(OperationPods.SETTLING)
+                ? !hadPods || reports.hasLasted(OperationPods.SETTLING)
                 : pods.all().stream()
                         .anyMatch(pod -> pod.header().nodeName().equals(target) && OperationPods.isRunning(pod));
+        if (!isProven && !pods.isAnyScheduled() && reports.hasLasted(OperationPods.SETTLING)) {
+            return moveBack();
+        }
         if (!isProven || !facts.isReady(target)) {
-            return pods.deleteMisplaced().orElse(new NextStep.Wait(RECHECK));
+            return reports.hasLasted(OperationReports.TIMEOUT)
+                    ? reports.fail("the volume has moved to " + target
+                            + ", but no pod has started there. See the pod's events, or move the volume back" + kept)
+                    : pods.deleteMisplaced().orElse(new NextStep.Wait(OperationReports.RECHECK));
         }
         return operation.volumes().stream()
                 .flatMap(volume -> copies.former(volume).stream())
                 .filter(former -> !view(former).isToBeDiscarded())
                 .findFirst()
                 .map(NextStep::discard)
-                .orElseGet(() -> enter(Phase.SUCCEEDED, "the volume has moved from " + source + " to " + target));
+                .orElseGet(
+                        () -> reports.enter(Phase.SUCCEEDED, "the volume has moved from " + source + " to " + target));
     }
 
-    private NextStep succeed() {
-        Optional<Instant> time = Stream.concat(
-                        copies.fetched().map(OperationCopies::view).stream(), copies.incoming().stream())
-                .flatMap(copy -> copy.contentTime().stream())
-                .findFirst();
-        String undo = operation.status("undoSnapshotName");
-        NextStep.Report done = enter(
-                Phase.SUCCEEDED,
-                "the volume is on " + target + " with "
-                        + time.map(moment -> "its content of " + moment).orElse("content of unknown age")
-                        + (undo.isEmpty()
-                                ? ". Later writes are not in it"
-                                : ". The snapshot " + undo + " has the former one"));
-        time.ifPresent(moment -> done.status().put("contentTime", moment.toString()));
-        return done;
+    /** A pod may have written on the target unseen, so the way back is a whole move. It waits until the source is usable. */
+    private NextStep moveBack() {
+        String why = "the volume has moved to " + target + ", but its pods cannot be scheduled there";
+        if (operation.isReturn()) {
+            return reports.fail(why + ". See their events");
+        }
+        String name = VolumeOperation.name("return", operation.object().header().uid());
+        ResourceKey key =
+                new ResourceKey(Resources.VOLUME_OPERATIONS, operation.claim().namespace(), name);
+        if (facts.feed().find(key).isPresent()) {
+            return reports.fail(why + ". The operation " + name + " moves it back when " + source + " can run them");
+        }
+        ObjectNode back =
+                VolumeOperation.draft(key, Type.MOVE, operation.claim().name());
+        Json.child(back, "metadata").putObject("annotations").put(VolumeOperation.RETURN_FROM, target);
+        Json.child(back, "spec").put("nodeName", source);
+        return reports.hasLasted(OperationReports.TIMEOUT)
+                ? reports.fail(why + ". Move it back")
+                : new NextStep.Create(key, back);
     }
 
     private Optional<NextStep> close() {
@@ -291,49 +357,5 @@ final class OperationRun {
 
     private LocalClaim first() {
         return claims.getFirst();
-    }
-
-    private boolean hasLasted(Duration time) {
-        return !facts.now().isBefore(operation.phaseTime().plus(time));
-    }
-
-    private NextStep progress(String work, List<VolumeCopy> of) {
-        String message = work
-                + of.stream()
-                        .map(OperationCopies::cause)
-                        .filter(why -> !why.isEmpty())
-                        .findFirst()
-                        .orElse("");
-        long copied = of.stream().mapToLong(VolumeCopy::copiedBytes).sum();
-        long total = of.stream().mapToLong(VolumeCopy::totalBytes).sum();
-        JsonNode status = operation.object().view().path("status");
-        return status.path("copiedBytes").asLong() == copied
-                        && status.path("totalBytes").asLong() == total
-                ? await(message)
-                : new NextStep.Report(
-                        operation,
-                        Json.object()
-                                .put("message", message)
-                                .put("copiedBytes", copied)
-                                .put("totalBytes", total));
-    }
-
-    private NextStep await(String message) {
-        return message.equals(operation.message())
-                ? new NextStep.Wait(RECHECK)
-                : new NextStep.Report(operation, Json.object().put("message", message));
-    }
-
-    private NextStep.Report enter(Phase phase, String message) {
-        return NextStep.enter(operation, phase, message, facts.now());
-    }
-
-    private NextStep fail(String why) {
-        String undo = operation.status("undoSnapshotName");
-        return enter(
-                Phase.FAILED,
-                undo.isEmpty()
-                        ? why
-                        : why + ". The content may have been replaced; the snapshot " + undo + " has the former one");
     }
 }

@@ -15,18 +15,26 @@ import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks a pending operation, and records in its status what it will do. */
 final class OperationStart {
+    private static final Duration RECHECK = Duration.ofMinutes(1);
+
+    /** How long an operation may wait for a node that is being repaired or replaced. */
+    private static final Duration NODE_TIMEOUT = Duration.ofDays(7);
+
     private final Facts facts;
     private final VolumeOperation operation;
     private final List<LocalClaim> group;
     private final LocalClaim claim;
     private final String home;
     private final String asked;
+    private final OperationUnit unit;
+    private final List<LocalClaim> claims;
 
     private OperationStart(Facts facts, VolumeOperation operation, LocalClaim claim) {
         this.facts = facts;
@@ -35,19 +43,22 @@ final class OperationStart {
         this.group = facts.group(claim);
         this.home = facts.home(claim.volume());
         this.asked = operation.spec("nodeName");
+        this.unit = new OperationUnit(facts, operation, claim);
+        this.claims = operation.type() == Type.MOVE ? group : unit.claims();
     }
 
     /** Decides for one operation of the namespace at a time, so that no two get the same volume. */
     static NextStep next(Facts facts, String namespace) {
-        List<NextStep> steps = VolumeOperation.in(facts.feed(), namespace).stream()
+        List<VolumeOperation> pending = VolumeOperation.in(facts.feed(), namespace).stream()
                 .filter(operation -> operation.phase() == Phase.PENDING && Facts.isHeld(operation))
                 .filter(operation -> !operation.object().header().terminating())
                 .sorted(Comparator.comparing(VolumeOperation::phaseTime))
+                .toList();
+        return pending.stream()
                 .map(operation -> decide(facts, operation))
                 .filter(step -> !(step instanceof NextStep.Wait))
-                .limit(1)
-                .toList();
-        return steps.isEmpty() ? NextStep.NOTHING : steps.getFirst();
+                .findFirst()
+                .orElse(pending.isEmpty() ? NextStep.NOTHING : new NextStep.Wait(RECHECK));
     }
 
     private static NextStep decide(Facts facts, VolumeOperation operation) {
@@ -65,12 +76,19 @@ final class OperationStart {
     }
 
     private NextStep decide() {
-        for (LocalClaim needed : operation.type() == Type.MOVE ? group : List.of(claim)) {
+        for (LocalClaim needed : claims) {
             Optional<VolumeOperation> owner = facts.owner(needed);
             if (owner.isPresent()) {
                 return await("waiting for the operation "
                         + owner.get().object().key().name());
             }
+        }
+        VolumeOperation earlier = unit.doneBy().orElse(null);
+        if (earlier != null) {
+            NextStep.Report done = succeed("nothing was changed, because the operation "
+                    + earlier.object().key().name() + " has just brought back this volume too");
+            done.status().put("nodeName", home).put("contentTime", earlier.status("contentTime"));
+            return done;
         }
         if (facts.isReady(home) && !facts.canCopy(home)) {
             return fail("the node " + home + " runs a version that cannot copy volumes");
@@ -85,7 +103,11 @@ final class OperationStart {
 
     private NextStep move() {
         if (home.equals(asked) || (operation.isDrain() && !home.equals(operation.drainedNode()))) {
-            return NextStep.enter(operation, Phase.SUCCEEDED, "the volume is on " + home + " already", facts.now());
+            return succeed("the volume is on " + home + " already");
+        }
+        OperationPods pods = new OperationPods(facts, operation, facts.pods(group));
+        if (operation.isReturn() && (!home.equals(operation.returnsFrom()) || pods.isAnyScheduled())) {
+            return succeed("the volume stays on " + home + ", because its pods no longer wait for a node");
         }
         if (!facts.isReady(home)) {
             return fail("the volume's node " + home + " is not ready");
@@ -96,6 +118,9 @@ final class OperationStart {
                 .toList();
         for (LocalClaim other : moving) {
             String name = other.claim().key().name();
+            if (other.isClosed()) {
+                return fail("an earlier operation has left the claim " + name + " closed");
+            }
             if (operation.isDrain() && !other.policy().movesOnDrain()) {
                 return fail("the claim " + name + " of the same pods does not move on a drain");
             }
@@ -108,14 +133,11 @@ final class OperationStart {
         String only = asked.isEmpty() && !elsewhere.isEmpty() ? elsewhere.getFirst() : asked;
         NodeChoice choice = NodeChoice.forMove(facts, operation, group, only);
         if (choice.node().isEmpty()) {
-            return fail(choice.obstacle());
+            return operation.isReturn()
+                    ? await("waiting to move back, because " + choice.obstacle())
+                    : fail(choice.obstacle());
         }
-        NextStep.Report start = start(choice.node());
-        moving.stream()
-                .skip(1)
-                .map(LocalClaim::volumeName)
-                .forEach(start.status().putArray("otherVolumeNames")::add);
-        return start;
+        return start(choice.node(), moving);
     }
 
     /** Where the other volumes of the claim's pods are or will be, apart from the claim's own node. */
@@ -127,15 +149,27 @@ final class OperationStart {
     }
 
     private NextStep revert() {
-        String name = operation.spec("snapshotName");
+        NextStep.Report start = start(home, claims);
+        for (LocalClaim each : claims) {
+            Optional<String> obstacle = addSnapshot(start, each);
+            if (obstacle.isPresent()) {
+                return fail(obstacle.get());
+            }
+        }
+        return start;
+    }
+
+    /** Returns why the claim's snapshot cannot be used, if that is so. */
+    private Optional<String> addSnapshot(NextStep.Report start, LocalClaim of) {
+        String name = unit.snapshot(of);
         ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
         StoredObject snapshot = facts.feed().find(key).orElse(null);
         if (snapshot == null || snapshot.header().terminating()) {
-            return fail("the snapshot " + name + " does not exist");
+            return Optional.of("the snapshot " + name + " does not exist");
         }
         JsonNode status = snapshot.view().path("status");
         if (!status.path("readyToUse").asBoolean()) {
-            return fail("the snapshot " + name + " is not ready");
+            return Optional.of("the snapshot " + name + " is not ready");
         }
         List<String> handle = facts.find(Facts.SNAPSHOT_CONTENTS, Json.text(status, "boundVolumeSnapshotContentName"))
                 .map(StoredObject::view)
@@ -147,42 +181,51 @@ final class OperationStart {
                         List.of(content.at("/status/snapshotHandle").asText().split("/", -1)))
                 .orElse(List.of());
         if (handle.size() != 3 || handle.contains("")) {
-            return fail("the snapshot " + name + " is not bound to a snapshot of a local volume");
+            return Optional.of("the snapshot " + name + " is not bound to a snapshot of a local volume");
         }
-        if (!handle.get(1).equals(Words.of(claim.form()))) {
-            return fail("the snapshot has the form " + handle.get(1) + ", and the volume " + Words.of(claim.form()));
+        if (!handle.get(1).equals(Words.of(of.form()))) {
+            return Optional.of(
+                    "the snapshot has the form " + handle.get(1) + ", and the volume " + Words.of(of.form()));
         }
         Quantity size = Quantity.parseOrNull(status.path("restoreSize").asText());
-        if (size != null && size.compareTo(Volume.of(claim.volume()).capacity()) > 0) {
-            return fail("the snapshot " + name + " is larger than the volume");
+        if (size != null && size.compareTo(Volume.of(of.volume()).capacity()) > 0) {
+            return Optional.of("the snapshot " + name + " is larger than the volume");
         }
         for (String node : List.of(home, handle.getFirst())) {
             if (!facts.isReady(node)) {
-                return fail("the node " + node + " is not ready");
+                return Optional.of("the node " + node + " is not ready");
             }
         }
-        return from(start(home), handle.getFirst(), handle.getLast());
+        from(start, handle.getFirst(), handle.getLast());
+        return Optional.empty();
     }
 
     private NextStep promote() {
         if (home.equals(asked)) {
             return fail("the volume is on " + home + " already");
         }
-        Optional<VolumeCopy> standby = facts.promotable(claim.volume())
-                .filter(copy -> asked.isEmpty() || copy.node().equals(asked))
-                .findFirst();
-        if (standby.isPresent()) {
-            return from(
-                    start(standby.get().node()),
-                    standby.get().node(),
-                    standby.get().name());
+        String node = standby(claim, asked).map(VolumeCopy::node).orElse("");
+        if (!node.isEmpty()) {
+            NextStep.Report start = start(
+                    node,
+                    claims.stream()
+                            .filter(each -> standby(each, node).isPresent())
+                            .toList());
+            claims.forEach(each -> standby(each, node).ifPresent(copy -> from(start, node, copy.name())));
+            return start;
         }
         if (asked.isEmpty()) {
             return fail("no ready node has a complete standby copy of the volume");
         }
         return facts.isReady(asked) && facts.canCopy(asked)
-                ? start(asked)
+                ? start(asked, List.of(claim))
                 : fail("the node " + asked + " is not ready, or runs a version that cannot copy volumes");
+    }
+
+    private Optional<VolumeCopy> standby(LocalClaim of, String node) {
+        return facts.promotable(of.volume())
+                .filter(copy -> node.isEmpty() || copy.node().equals(node))
+                .findFirst();
     }
 
     /** It waits for nodes, because they come one by one to a cluster that was made from a backup. */
@@ -200,25 +243,46 @@ final class OperationStart {
                 : NodeChoice.of(facts, group, asked, nodesOfOthers());
         return choice.node().isEmpty()
                 ? await("waiting for a node, because " + choice.obstacle())
-                : from(start(choice.node()), archive.get(), OperationCopies.fetchName(operation));
+                : from(
+                        start(choice.node(), claims),
+                        archive.get(),
+                        OperationCopies.fetchName(operation, claim.volumeName()));
     }
 
-    private NextStep.Report start(String target) {
+    private NextStep.Report start(String target, List<LocalClaim> taken) {
         NextStep.Report start =
                 NextStep.enter(operation, Phase.COPYING, "preparing the volume on " + target, facts.now());
         start.status()
                 .put("volumeName", claim.volumeName())
                 .put("sourceNodeName", home)
                 .put("nodeName", target);
+        taken.stream()
+                .skip(1)
+                .map(LocalClaim::volumeName)
+                .forEach(start.status().putArray("otherVolumeNames")::add);
+        if (taken.stream().anyMatch(LocalClaim::isClosed)) {
+            start.status().put("keepsClosed", true);
+        }
         return start;
     }
 
+    /** Records the new content of the next volume. */
     private static NextStep from(NextStep.Report start, String node, String copy) {
-        start.status().put("copyNodeName", node).put("copyName", copy);
+        if (start.status().has("copyName")) {
+            start.status().withArray("otherCopies").add(node + "/" + copy);
+        } else {
+            start.status().put("copyNodeName", node).put("copyName", copy);
+        }
         return start;
     }
 
     private NextStep await(String message) {
+        Duration limit =
+                operation.type() == Type.RESTORE || operation.isReturn() ? NODE_TIMEOUT : OperationReports.TIMEOUT;
+        OperationReports reports = new OperationReports(facts, operation);
+        if (reports.hasLasted(limit)) {
+            return reports.timeOut(message, limit);
+        }
         return message.equals(operation.message())
                 ? NextStep.NOTHING
                 : new NextStep.Report(
@@ -228,5 +292,9 @@ final class OperationStart {
 
     private NextStep fail(String why) {
         return NextStep.enter(operation, Phase.FAILED, why, facts.now());
+    }
+
+    private NextStep.Report succeed(String message) {
+        return NextStep.enter(operation, Phase.SUCCEEDED, message, facts.now());
     }
 }

@@ -32,6 +32,9 @@ final class ModelNodes {
     /** Nodes that do nothing, whether or not their Node says so yet. */
     final Set<String> away = new HashSet<>();
 
+    /** Volumes whose copies make no progress. */
+    final Set<String> stalled = new HashSet<>();
+
     final List<List<String>> setAside = new ArrayList<>();
     private final InMemoryCluster objects;
     private final ManualClock clock;
@@ -62,7 +65,7 @@ final class ModelNodes {
 
     void execute(StoredObject object) {
         VolumeCopy copy = new VolumeCopy(object.view());
-        if (away.contains(copy.node()) || copy.phase() == Phase.DISCARDED) {
+        if (away.contains(copy.node()) || stalled.contains(copy.volume()) || copy.phase() == Phase.DISCARDED) {
             return;
         }
         Phase phase = next(copy);

@@ -8,14 +8,17 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MoveTest {
     private final OperatedCluster cluster = new OperatedCluster();
@@ -169,5 +172,70 @@ class MoveTest {
         assertThat(cluster.objects.find(move)).isEmpty();
         assertThat(cluster.pod().metadata().finalizers()).isEmpty();
         assertThat(cluster.nodes.files).containsOnlyKeys("n1/data");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COPYING", "STOPPING", "SWITCHING", "STARTING"})
+    void noPhaseWaitsForEver(Phase phase) {
+        ResourceKey move = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.runUntil(move, phase);
+        cluster.nodes.away.addAll(List.of("n1", "n2"));
+        cluster.settle();
+        cluster.pass(Duration.ofMinutes(59));
+        assertThat(cluster.operation(move).phase()).isEqualTo(phase);
+        cluster.pass(Duration.ofMinutes(2));
+        assertThat(cluster.operation(move).phase()).isEqualTo(Phase.FAILED);
+        cluster.nodes.away.clear();
+        cluster.settle();
+        cluster.assertRunsOn(phase == Phase.STARTING ? "n2" : "n1", "first");
+    }
+
+    @Test
+    void aSlowTransferGoesOnAndAnOperationBehindItGivesUp() {
+        cluster.nodes.stalled.add("data");
+        ResourceKey slow = cluster.run(Type.MOVE).object().key();
+        ResourceKey waiting = cluster.run(Type.MOVE).object().key();
+        for (int bytes : List.of(1, 2, 3)) {
+            cluster.objects.edit(
+                    VolumeCopy.key(cluster.copies().getFirst().name()),
+                    copy -> copy.withObject("/status").put("copiedBytes", bytes));
+            cluster.settle();
+            cluster.pass(Duration.ofMinutes(50));
+        }
+        assertThat(cluster.operation(slow).phase()).isEqualTo(Phase.COPYING);
+        assertThat(cluster.operation(waiting).message()).contains("timed out", slow.name());
+    }
+
+    @Test
+    void aTargetThatHasFilledUpStopsNoPod() {
+        ResourceKey pod = cluster.pod().key();
+        ResourceKey move = cluster.request(Type.MOVE, "nodeName", "n2");
+        cluster.runUntil(move, Phase.COPYING);
+        cluster.unfit.put("n2", "is full");
+        cluster.settle();
+        assertThat(cluster.operation(move).message()).endsWith("n2 is full");
+        assertThat(cluster.pod().key()).isEqualTo(pod);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStrandedPodReturnsWithItsNodeUnlessItHasFoundRoom(boolean findsRoom) {
+        ResourceKey move = drain();
+        cluster.objects.delete(cluster.pod().key());
+        cluster.runUntil(move, Phase.STARTING);
+        cluster.nodes.away.add(""); // no pod is scheduled
+        cluster.setReady("n1", false);
+        cluster.pass(OperationPods.SETTLING);
+        assertThat(cluster.operation(move).message()).contains("moves it back when n1 can run them");
+        if (findsRoom) {
+            cluster.nodes.away.remove("");
+        }
+        cluster.pass(Duration.ofDays(2));
+        cluster.setReady("n1", true);
+        cluster.cordon("n1", false);
+        cluster.settle();
+        cluster.nodes.away.clear();
+        cluster.settle();
+        cluster.assertRunsOn(findsRoom ? "n2" : "n1", "first");
     }
 }

@@ -102,17 +102,26 @@ final class OperatedCluster {
         if (!request.key().resource().equals(Facts.SNAPSHOTS)) {
             return null;
         }
-        assertThat(nodes.writers("data")).isEmpty();
-        snapshot(request.key().name());
+        String claim = ((WriteRequest.Create) request)
+                .object()
+                .at("/spec/source/persistentVolumeClaimName")
+                .asText();
+        assertThat(nodes.writers(claim)).isEmpty();
+        snapshot(request.key().name(), claim);
         return ApiException.alreadyExists(request.key());
     }
 
     void snapshot(String name) {
-        String home = nodes.home("data");
-        nodes.files.put(home + "/" + name, List.copyOf(content("data")));
-        StoredObject snapshot = objects.put(new ResourceKey(Facts.SNAPSHOTS, "shop", name), json("""
+        snapshot(name, "data");
+    }
+
+    void snapshot(String name, String claim) {
+        String home = nodes.home(claim);
+        nodes.files.put(home + "/" + name, List.copyOf(content(claim)));
+        StoredObject snapshot =
+                objects.put(new ResourceKey(Facts.SNAPSHOTS, "shop", name), json("""
                 {"metadata": {"namespace": "shop"},
-                 "status": {"readyToUse": true, "boundVolumeSnapshotContentName": "%s"}}""".formatted(name)));
+                 "status": {"readyToUse": true, "boundVolumeSnapshotContentName": "%s", "creationTime": "%s"}}""".formatted(name, clock.instant())));
         objects.put(ResourceKey.clusterScoped(Facts.SNAPSHOT_CONTENTS, name), json("""
                 {"spec": {"driver": "local.troupe.dev", "volumeSnapshotRef": {"uid": "%s"}},
                  "status": {"snapshotHandle": "%s/FileSystem/%s"}}""".formatted(

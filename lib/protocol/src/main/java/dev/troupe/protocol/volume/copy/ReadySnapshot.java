@@ -13,10 +13,12 @@ import java.util.Optional;
  *
  * @param time the moment that it shows
  * @param isOfUndo whether it has content that an operation has replaced
+ * @param operation the uid of that operation; empty if there is none, or if version 4 has run it
  */
-public record ReadySnapshot(String name, Instant time, boolean isOfUndo) {
+public record ReadySnapshot(String name, Instant time, boolean isOfUndo, String operation) {
     public static final String API_VERSION = "snapshot.storage.k8s.io/v1";
     public static final String RESOURCE = "volumesnapshots.snapshot.storage.k8s.io";
+    public static final String OPERATION = "local.troupe.dev/operation";
 
     /** Times may be whole seconds. Of two equal ones, that of an undo is the later, because the pods had stopped. */
     private static final Comparator<ReadySnapshot> ORDER = Comparator.comparing(ReadySnapshot::time)
@@ -33,7 +35,8 @@ public record ReadySnapshot(String name, Instant time, boolean isOfUndo) {
             return Optional.of(new ReadySnapshot(
                     metadata.name(),
                     Instant.parse(snapshot.at("/status/creationTime").asText()),
-                    "undo".equals(metadata.labels().get("local.troupe.dev/created-by"))));
+                    "undo".equals(metadata.labels().get("local.troupe.dev/created-by")),
+                    metadata.labels().getOrDefault(OPERATION, "")));
         } catch (DateTimeParseException none) {
             return Optional.empty();
         }
@@ -41,6 +44,11 @@ public record ReadySnapshot(String name, Instant time, boolean isOfUndo) {
 
     /** The last one up to a moment whose source has the name of this claim. See {@link #isOfEarlierClaim}. */
     public static Optional<ReadySnapshot> last(JsonNode claim, List<JsonNode> snapshots, Instant moment) {
+        return upTo(claim, snapshots, moment).stream().findFirst();
+    }
+
+    /** As {@link #last}, followed by the earlier ones. */
+    public static List<ReadySnapshot> upTo(JsonNode claim, List<JsonNode> snapshots, Instant moment) {
         ObjectMetaView metadata = ObjectMetaView.of(claim);
         return snapshots.stream()
                 .filter(each -> each.at("/spec/source/persistentVolumeClaimName")
@@ -49,11 +57,17 @@ public record ReadySnapshot(String name, Instant time, boolean isOfUndo) {
                 .filter(each -> ObjectMetaView.of(each).namespace().equals(metadata.namespace()))
                 .flatMap(each -> of(each).stream())
                 .filter(each -> !each.time.isAfter(moment))
-                .max(ORDER);
+                .sorted(ORDER.reversed())
+                .toList();
     }
 
     /** Whether it is older than the claim that has its source's name now. */
     public boolean isOfEarlierClaim(JsonNode claim) {
         return time.isBefore(ObjectMetaView.of(claim).creationTimestamp());
+    }
+
+    /** An operation takes its snapshots one by one, but while the pods are stopped. */
+    public boolean isSimultaneous(ReadySnapshot other) {
+        return operation.equals(other.operation) && (!operation.isEmpty() || time.equals(other.time));
     }
 }

@@ -1,9 +1,11 @@
 package dev.troupe.protocol.volume.operation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -18,6 +20,15 @@ import java.util.stream.Stream;
 public record VolumeOperation(StoredObject object) {
     /** An operation that an eviction has created has this annotation, with the name of the drained node. */
     public static final String DRAIN = "local.troupe.dev/drain";
+
+    /** An annotation of a Revert, as {@code CLAIM=SNAPSHOT,…}. Those claims that belong to the same pods are reverted too. */
+    public static final String REVERT_WITH = "local.troupe.dev/revert-with";
+
+    /** Whether a Restore takes the other volumes of its pods. Without this annotation it takes those that are lost. */
+    public static final String RESTORE_ALL = "local.troupe.dev/restore-all";
+
+    /** A Move with this annotation takes a volume back from the named node, if its pods still cannot be scheduled there. */
+    public static final String RETURN_FROM = "local.troupe.dev/return-from";
 
     /** What is done. */
     public enum Type {
@@ -60,6 +71,25 @@ public record VolumeOperation(StoredObject object) {
                 .toList();
     }
 
+    /** The snapshot that a Revert has for a claim; empty if it has none. */
+    public static String snapshotFor(JsonNode operation, String claim) {
+        return operation.at("/spec/claimName").asText().equals(claim)
+                ? operation.at("/spec/snapshotName").asText()
+                : Stream.of(ObjectMetaView.of(operation).annotation(REVERT_WITH).split(","))
+                        .filter(pair -> pair.startsWith(claim + "="))
+                        .map(pair -> pair.substring(claim.length() + 1))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** The name of an object that an operation creates for each volume. That of its first volume is as in version 4. */
+    public static String nameFor(JsonNode operation, String prefix, String volume) {
+        String uid = ObjectMetaView.of(operation).uid();
+        return Json.texts(operation.at("/status/otherVolumeNames")).contains(volume)
+                ? name(prefix, uid, volume)
+                : name(prefix, uid);
+    }
+
     public Type type() {
         return Words.read(Type.class, spec("type")).orElseThrow();
     }
@@ -77,6 +107,19 @@ public record VolumeOperation(StoredObject object) {
         return !drainedNode().isEmpty();
     }
 
+    public String returnsFrom() {
+        return object.metadata().annotation(RETURN_FROM);
+    }
+
+    public boolean isReturn() {
+        return !returnsFrom().isEmpty();
+    }
+
+    /** Whether a failure leaves its volumes closed. */
+    public boolean keepsClosed() {
+        return object.view().at("/status/keepsClosed").asBoolean();
+    }
+
     public Phase phase() {
         return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
     }
@@ -92,7 +135,7 @@ public record VolumeOperation(StoredObject object) {
                 : Instant.parse(status("phaseTime"));
     }
 
-    /** The volume of its claim, and those that move with it; empty before it has started. */
+    /** The volume of its claim, and those that go with it; empty before it has started. */
     public List<String> volumes() {
         List<String> others = Json.texts(object.view().at("/status/otherVolumeNames"));
         return Stream.concat(Stream.of(status("volumeName")), others.stream())

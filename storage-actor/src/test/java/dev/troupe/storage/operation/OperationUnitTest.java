@@ -1,0 +1,172 @@
+package dev.troupe.storage.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.volume.copy.VolumeArchive;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.Replacements;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import dev.troupe.testkit.ManualClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Replacements for a pod with the volumes "data" and "log". */
+class OperationUnitTest {
+    private final OperatedCluster cluster = new OperatedCluster();
+
+    @BeforeEach
+    void writeAfterSnapshots() {
+        cluster.addVolume("log");
+        cluster.wanted.add("log");
+        cluster.objects.delete(cluster.pod().key());
+        cluster.annotate(OperatedCluster.CLASS, VolumePolicy.BACKUP, "24h");
+        cluster.annotate(OperatedCluster.node("n3"), VolumeArchive.ANNOTATION, "true");
+        cluster.objects.edit(
+                OperatedCluster.node("n3"),
+                node -> node.withObject("/metadata/labels").put(NodeKeys.CONTROL_LABEL, ""));
+        cluster.settle();
+        for (String claim : cluster.wanted) {
+            cluster.snapshot("early-" + claim, claim);
+            cluster.content(claim).add(claim);
+        }
+    }
+
+    private ResourceKey revert() {
+        ResourceKey key = cluster.request(Type.REVERT, "snapshotName", "early-data");
+        cluster.annotate(key, VolumeOperation.REVERT_WITH, "log=early-log,unrelated=missing");
+        return key;
+    }
+
+    private void assertBoth(String node, String content) {
+        cluster.assertRunsOn(node, content);
+        assertThat(cluster.content("log")).containsExactly(content);
+    }
+
+    private ResourceKey revertHalf() {
+        ResourceKey revert = revert();
+        cluster.runUntil(revert, Phase.SWITCHING);
+        cluster.nodes.stalled.add("log");
+        cluster.settle();
+        assertThat(cluster.content("data")).containsExactly("first");
+        assertThat(cluster.nodes.writers("data")).isEmpty();
+        return revert;
+    }
+
+    @Test
+    void thePodRunsUntilBothArePreparedAndBothAreSaved() {
+        cluster.addVolume("unrelated");
+        cluster.nodes.stalled.add("log");
+        revert();
+        cluster.settle();
+        cluster.assertRunsOn("n1", "first", "data");
+        cluster.nodes.stalled.clear();
+        cluster.settle();
+        assertBoth("n1", "first");
+        assertThat(cluster.nodes.files.values()).contains(List.of("first", "data"), List.of("first", "log"));
+        assertThat(Replacements.of(
+                        cluster.objects.existing(OperatedCluster.claim("log")).view()))
+                .isEqualTo(Map.of(ManualClock.START.getEpochSecond(), "early-log"));
+    }
+
+    @Test
+    void neitherACancellationNorARestartOfTheNodeStopsItHalfway() {
+        cluster.objects.delete(revertHalf());
+        cluster.setReady("n1", false);
+        cluster.pass(Duration.ofMinutes(10));
+        cluster.setReady("n1", true);
+        cluster.nodes.stalled.clear();
+        cluster.settle();
+        assertBoth("n1", "first");
+    }
+
+    @Test
+    void aFailureHalfwayKeepsThePodDownUntilARepetitionSucceeds() {
+        ResourceKey failed = revertHalf();
+        cluster.pass(OperationReports.TIMEOUT);
+        assertThat(cluster.operation(failed).message()).contains("timed out", "data, log with troupe.dev/holder=n1");
+        cluster.nodes.stalled.clear();
+        ResourceKey cancelled = revert();
+        cluster.runUntil(cancelled, Phase.COPYING);
+        cluster.objects.delete(cancelled);
+        assertThat(cluster.run(Type.MOVE).message()).endsWith("closed");
+        assertThat(cluster.nodes.writers("data")).isEmpty();
+        revert();
+        cluster.settle();
+        assertBoth("n1", "first");
+    }
+
+    @Test
+    void aRequestForOneClaimLeavesTheDataOfTheOther() {
+        for (VolumeOperation done :
+                List.of(cluster.run(Type.REVERT, "snapshotName", "early-data"), cluster.run(Type.RESTORE))) {
+            assertThat(done.message()).endsWith("The claim log of the same pods was not replaced");
+        }
+        assertThat(cluster.content("log")).containsExactly("first", "log");
+        assertThat(cluster.copies()).isEmpty();
+    }
+
+    @Test
+    void anOlderControlNodeGetsNoOperationThatItWouldMisread() {
+        cluster.objects.edit(
+                OperatedCluster.node("n3"),
+                node -> node.withObject("/status").putArray("declaredFeatures").add("TroupeClusterVersion4"));
+        ResourceKey revert = revert();
+        cluster.settle();
+        assertThat(cluster.operation(revert).volumes()).containsExactly("data");
+    }
+
+    @Test
+    void aRestorationOfAllFetchesOneUnitAndSavesBoth() {
+        cluster.annotate(cluster.request(Type.RESTORE), VolumeOperation.RESTORE_ALL, "true");
+        cluster.settleUntil(() -> cluster.copies().size() > 2);
+        assertThat(cluster.copies())
+                .filteredOn(copy -> !copy.sourceBackup().isEmpty())
+                .extracting(VolumeCopy::unitSize)
+                .containsExactly(2, 2);
+        cluster.settle();
+        assertBoth("n1", "backup");
+        assertThat(cluster.nodes.files.values()).contains(List.of("first", "data"), List.of("first", "log"));
+    }
+
+    @Test
+    void lostVolumesAreRestoredTogetherAndOnce() {
+        cluster.nodes.files.clear();
+        cluster.run(Type.RESTORE);
+        assertBoth("n1", "backup");
+        cluster.content("log").add("new");
+        assertThat(cluster.run(Type.RESTORE, "claimName", "log").phase()).isEqualTo(Phase.SUCCEEDED);
+        assertThat(cluster.content("log")).containsExactly("backup", "new");
+        cluster.run(Type.RESTORE, "claimName", "log");
+        assertBoth("n1", "backup");
+    }
+
+    @Test
+    void aPromotionTakesTheUnitWithoutAPodAndIsSilentAboutTheDeadNode() {
+        cluster.annotate(OperatedCluster.CLASS, VolumePolicy.STANDBY, "10s");
+        cluster.settle();
+        cluster.wanted.clear();
+        cluster.fence("n1");
+        for (VolumeCopy copy : cluster.copies()) {
+            cluster.objects.edit(VolumeCopy.key(copy.name()), tree -> {
+                tree.withObject("/spec").put("unit", "db").put("unitSize", 2);
+                tree.withObject("/status").put("message", "connection refused");
+            });
+        }
+        ResourceKey first = cluster.request(Type.PROMOTE);
+        cluster.runUntil(first, Phase.SWITCHING);
+        assertThat(cluster.operation(first).message()).doesNotContain("refused");
+        VolumeOperation second = cluster.run(Type.PROMOTE, "claimName", "log");
+        assertThat(second.phase()).isEqualTo(Phase.SUCCEEDED);
+        assertThat(second.volumes()).isEmpty();
+        assertThat(cluster.nodes.home("log")).isEqualTo(cluster.operation(first).target());
+        assertThat(cluster.content("log")).containsExactly("first", "log");
+    }
+}
