@@ -328,7 +328,7 @@ roles:
     accounts: [kube-system/volume-snapshot-controller]
   system:controller:snapshot-schedule-controller:
     rules:
-      - read core nodes,persistentvolumeclaims
+      - read core nodes,pods,persistentvolumeclaims
       - read,patch core persistentvolumes
       - read storage.k8s.io storageclasses
       - read apiextensions.k8s.io customresourcedefinitions
@@ -354,10 +354,11 @@ roles:
     accounts: [kube-system/ephemeral-volume-controller]
   system:controller:volume-backup-controller:
     rules:
-      - read core nodes,persistentvolumeclaims
+      - read core nodes,pods,persistentvolumeclaims
       - read,patch core persistentvolumes
       - read storage.k8s.io storageclasses
       - read,create,patch,delete troupe.dev volumecopies
+      - patch troupe.dev volumecopies/status
       - read,create troupe.dev volumeoperations
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/volume-backup-controller]

@@ -201,8 +201,8 @@
 - name: a standby copy goes before its successor is complete
   simulator: volumes
   file: storage-actor/src/main/java/dev/troupe/storage/operation/Standby.java
-  right: "best.phase() == VolumeCopy.Phase.READY && "
-  wrong: ""
+  right: "best.phase() == VolumeCopy.Phase.READY"
+  wrong: "true"
   breaks: "the last standby copy stays"
 
 - name: a silent node is taken to be off

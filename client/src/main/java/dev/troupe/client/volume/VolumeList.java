@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The table of {@code troupe volume list}.
@@ -50,7 +51,26 @@ public record VolumeList(
                 copies.map(all -> copy(claim, all, Purpose.BACKUP, now)).orElse(UNKNOWN)
             });
         }
-        return Columns.lines(rows);
+        List<String> lines = new ArrayList<>(Columns.lines(rows));
+        claims.forEach(claim -> lines.addAll(notes(claim)));
+        return lines;
+    }
+
+    /** The claim's running transfers, and the pause that its copies cause. */
+    private List<String> notes(JsonNode claim) {
+        List<VolumeCopy> own = copies.orElse(List.of()).stream()
+                .filter(copy -> copy.volume().equals(VolumeClient.volumeName(claim)) && !copy.isToBeDiscarded())
+                .toList();
+        Stream<String> transfers = own.stream()
+                .filter(copy -> copy.copiedBytes() < copy.totalBytes())
+                .map(copy -> "the " + copy.purpose().name().toLowerCase(Locale.ROOT) + " transfer on " + copy.node()
+                        + " is at " + 100 * copy.copiedBytes() / Math.max(1, copy.totalBytes()) + "% of "
+                        + size(copy.totalBytes())
+                        + (copy.message().isEmpty() ? "" : ": " + copy.message()));
+        ObjectMetaView metadata = ObjectMetaView.of(claim);
+        return Stream.concat(transfers, VolumeCopy.pauseWarning(own).stream())
+                .map(note -> metadata.namespace() + '/' + metadata.name() + ": " + note)
+                .toList();
     }
 
     static String size(long bytes) {

@@ -132,6 +132,22 @@ class VolumeCommandsTest {
     }
 
     @Test
+    void listsTransfersAndThePauseOfTheLatestCopy() throws IOException {
+        String copy =
+                "{'spec':{'purpose':'%s','nodeName':'n2','volumeName':'v','source':{'volumeName':'v'}},'status':{'contentTime':'%s',%s}}";
+        String paused = copy.formatted("Snapshot", NOW.minusSeconds(9), "'pauseMillis':2200");
+        String running = copy.formatted("Backup", NOW, "'copiedBytes':1048576,'totalBytes':4194304");
+        answers.put("/persistentvolumeclaims", "200 {'items':[" + CLAIM + "]}");
+        answers.put("/volumecopies", "200 {'items':[" + paused + "]}");
+        assertThat(VolumeClient.of(api).list("").lines(NOW).getLast())
+                .contains("2200 ms", "Restart its pods", "pool=false");
+        answers.put("/volumecopies", "200 {'items':[" + paused + ',' + running + "]}");
+        assertThat(VolumeClient.of(api).list("").lines(NOW))
+                .hasSize(3)
+                .endsWith("shop/data: the backup transfer on n2 is at 25% of 4Mi");
+    }
+
+    @Test
     void saysThatAServerIsTooOld() {
         answers.clear();
         assertThatThrownBy(() -> VolumeClient.of(api)).hasMessageContaining("runs an earlier Troupe");

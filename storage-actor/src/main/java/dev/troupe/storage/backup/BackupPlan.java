@@ -3,16 +3,16 @@ package dev.troupe.storage.backup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
-import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.CopyUnit;
+import dev.troupe.protocol.volume.operation.LocalClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,40 +26,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the next write for the backups of one volume.
  *
- * <p>After {@code init --from-backup}, a volume whose order for backups is older than the restoration gets {@link #IN_DOUBT}.
- * The mark ends when its node has shown content, or when a restoration is ordered because that node is gone or has none.
+ * <p>After {@code init --from-backup}, a volume whose order for backups is older than the restoration gets
+ * {@link VolumeHome#IN_DOUBT}. It has no backups until {@link RecoveryPlan} ends that mark.
  *
  * @param subject null if the volume is gone or has no claim
- * @param copies those of the volume that {@link #isOwn}
+ * @param group the subject and the other volumes of its pods
+ * @param copies those of the volume
  * @param head the journal's revision, which makes names unique for all time
  * @param restored see {@link RestoredCluster#revision}
  */
 record BackupPlan(
-        @Nullable Subject subject,
+        @Nullable BackupSubject subject,
+        List<BackupSubject> group,
         List<VolumeCopy> copies,
         Map<String, BackupNode> nodes,
+        List<StoredObject> nodeObjects,
         long head,
         long restored,
         Instant now) {
-    /** The annotation of a PersistentVolume. Its value is the name of the VolumeOperation that would restore it. */
-    static final String IN_DOUBT = "local.troupe.dev/restore-if-lost";
+    /** For a malformed annotation, if neither an order nor the class has an interval. */
+    private static final Duration FALLBACK_INTERVAL = Duration.ofDays(1);
 
     private static final Pattern NAME = Pattern.compile("(?:backup|probe)-(\\d{1,18})-[0-9a-z]+");
     private static final int UID_CHARACTERS = 32;
     private static final Duration KEEP_WITHOUT_NODE = Duration.ofDays(7);
-
-    /**
-     * A bound volume.
-     *
-     * @param isPolicyKnown false if its class is missing or its annotation is malformed
-     * @param restorations the claim's VolumeOperations of the type Restore
-     */
-    record Subject(
-            StoredObject volume,
-            StoredObject claim,
-            VolumePolicy policy,
-            boolean isPolicyKnown,
-            List<StoredObject> restorations) {}
 
     sealed interface Write {
         record Create(ResourceKey key, ObjectNode object) implements Write {}
@@ -67,29 +57,39 @@ record BackupPlan(
         record Patch(ResourceKey key, ObjectNode patch) implements Write {}
 
         record Delete(VolumeCopy copy) implements Write {}
+
+        /** Its node writes the message again if it is still true. */
+        record ClearMessage(VolumeCopy copy) implements Write {}
+
+        /** Tells on the claim why its recovery waits. */
+        record Wait(String cause) implements Write {}
     }
 
-    static boolean isOwn(VolumeCopy copy) {
-        return (copy.purpose() == Purpose.BACKUP || copy.purpose() == Purpose.FORMER)
+    private static boolean isOwn(VolumeCopy copy) {
+        return List.of(Purpose.BACKUP, Purpose.FORMER, Purpose.SNAPSHOT).contains(copy.purpose())
                 && NAME.matcher(copy.name()).matches();
     }
 
     Optional<Write> next() {
         return copies.stream()
-                .filter(this::hasEnded)
+                .filter(copy -> isOwn(copy) && hasEnded(copy))
                 .<Write>map(Write.Delete::new)
                 .findFirst()
+                .or(() -> orders(copies, Purpose.SNAPSHOT).stream()
+                        .filter(this::isSpent)
+                        .findFirst()
+                        .map(BackupPlan::discard))
                 .or(() -> subject == null ? discardAll() : next(subject));
     }
 
     /** The order that is in force. */
     Optional<VolumeCopy> current() {
-        return orders().stream().findFirst();
+        return orders(copies, Purpose.BACKUP).stream().findFirst();
     }
 
-    private List<VolumeCopy> orders() {
+    static List<VolumeCopy> orders(List<VolumeCopy> copies, Purpose purpose) {
         return copies.stream()
-                .filter(copy -> copy.purpose() == Purpose.BACKUP && !copy.isToBeDiscarded())
+                .filter(copy -> isOwn(copy) && copy.purpose() == purpose && !copy.isToBeDiscarded())
                 .sorted(Comparator.comparingLong(BackupPlan::revision).reversed())
                 .toList();
     }
@@ -98,7 +98,7 @@ record BackupPlan(
         if (copy.purpose() == Purpose.FORMER) {
             // Never discard it: it stands for the volume itself.
             return subject == null
-                    || doubt(subject).isEmpty()
+                    || subject.doubt().isEmpty()
                     || revision(copy) <= restored
                     || home(subject)
                             .filter(home -> home.name().equals(copy.node()))
@@ -111,120 +111,125 @@ record BackupPlan(
                         && now.isAfter(created.plus(KEEP_WITHOUT_NODE)));
     }
 
-    private Optional<Write> next(Subject bound) {
-        if (!doubt(bound).isEmpty()) {
-            return discardAll().or(() -> resolveDoubt(bound));
+    /** Whether the search for a backup is no longer needed, or must be repeated. */
+    private boolean isSpent(VolumeCopy probe) {
+        return subject == null
+                || subject.doubt().isEmpty()
+                || revision(probe) <= restored
+                || node(probe.node()).filter(BackupNode::canBegin).isEmpty();
+    }
+
+    private Optional<Write> next(BackupSubject bound) {
+        if (!bound.doubt().isEmpty()) {
+            return discardAll().or(new RecoveryPlan(this, bound)::next);
         }
-        if (orders().stream().anyMatch(order -> revision(order) <= restored)) {
+        if (needsMark(bound)) {
             return Optional.of(mark(bound, name("restore", bound)));
         }
-        if (bound.restorations().stream().anyMatch(BackupPlan::isRunning)) {
+        if (interval(bound).isEmpty()) {
             return discardAll();
         }
-        Optional<Duration> interval = bound.policy().backup();
-        if (interval.isEmpty()) {
-            return bound.isPolicyKnown() ? discardAll() : current().flatMap(order -> follow(bound, order.interval()));
+        List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
+        return CopyUnit.of(
+                        bound.local(),
+                        claims,
+                        nodeObjects,
+                        claim -> member(claim.volumeName())
+                                .filter(other ->
+                                        VolumeContent.of(other.volume().view()).equals(VolumeContent.CREATED))
+                                .flatMap(this::interval))
+                .flatMap(unit -> follow(bound, unit));
+    }
+
+    boolean needsMark(BackupSubject of) {
+        return orders(of.copies(), Purpose.BACKUP).stream().anyMatch(order -> revision(order) <= restored);
+    }
+
+    private Optional<BackupSubject> member(String volume) {
+        return group.stream()
+                .filter(other -> other.local().volumeName().equals(volume))
+                .findFirst();
+    }
+
+    /** Empty if the volume is to have no order. */
+    private Optional<Duration> interval(BackupSubject of) {
+        if (!of.doubt().isEmpty() || needsMark(of) || of.isBeingRestored()) {
+            return Optional.empty();
         }
-        return follow(bound, interval.get());
+        VolumePolicy policy = of.local().policy();
+        return of.isPolicyKnown()
+                ? policy.backup()
+                : of.order(Purpose.BACKUP)
+                        .map(VolumeCopy::interval)
+                        .or(policy.inherited()::backup)
+                        .or(() -> Optional.of(FALLBACK_INTERVAL).filter(_ -> policy.asksFor(VolumePolicy.BACKUP)));
     }
 
-    private static boolean isRunning(StoredObject operation) {
-        return !List.of("Succeeded", "Failed")
-                .contains(Json.text(operation.view().path("status"), "phase"));
-    }
-
-    private Optional<Write> follow(Subject bound, Duration interval) {
-        List<VolumeCopy> orders = orders();
+    private Optional<Write> follow(BackupSubject bound, CopyUnit unit) {
+        List<VolumeCopy> orders = orders(copies, Purpose.BACKUP);
         if (orders.size() > 1) {
             return Optional.of(discard(orders.getLast()));
         }
         BackupNode home = home(bound).filter(BackupNode::canCopy).orElse(null);
-        if (home == null || !VolumeContent.of(bound.volume().view()).equals(VolumeContent.CREATED)) {
+        if (home == null) {
             return Optional.empty();
         }
-        ObjectNode spec = Json.object().put("intervalSeconds", interval.toSeconds());
-        spec.putObject("source")
-                .put("nodeName", home.name())
-                .put("volumeName", bound.volume().key().name());
+        ObjectNode spec = unit.spec(home.name(), bound.local().volumeName());
         VolumeCopy order = current().orElse(null);
+        BackupNode node = archiveFor(home, unit).orElse(null);
         // While the volume's node is away, another node could do no better, and the last backup's time would be lost.
-        if (order == null || (home.isReady() && !isWellPlaced(order, home, bound))) {
-            Optional<BackupNode> node = archiveFor(home, bound);
-            if (node.isPresent()) {
-                ObjectNode copy = draft("backup", Purpose.BACKUP, node.get(), bound);
-                Json.child(copy, "spec").setAll(spec);
-                return Optional.of(create(copy));
-            }
+        if (node != null && (order == null || (home.isReady() && !isWellPlaced(order, node, bound)))) {
+            ObjectNode copy = draft("backup", Purpose.BACKUP, node, bound);
+            Json.child(copy, "spec").setAll(spec.removeNulls());
+            return Optional.of(create(copy));
         }
-        return order == null
-                        || (order.sourceNode().equals(home.name())
-                                && order.interval().equals(interval))
+        return order == null || unit.isFollowedBy(order, home.name())
                 ? Optional.empty()
                 : Optional.of(patch(order, spec));
     }
 
-    private boolean isWellPlaced(VolumeCopy order, BackupNode home, Subject bound) {
-        BackupNode node = nodes.get(order.node());
-        return node != null
-                && node.canGoOn(now)
-                && (node.equals(home) || !home.canBegin())
-                && order.claim().equals(claimName(bound));
+    private static boolean isWellPlaced(VolumeCopy order, BackupNode node, BackupSubject bound) {
+        ResourceKey claim = bound.local().claim().key();
+        return order.node().equals(node.name()) && order.claim().equals(claim.namespace() + '/' + claim.name());
+    }
+
+    /** A new order copies the volume at once. So orders stay where they are, unless the volume moves to a node with a target. */
+    private Optional<BackupNode> archiveFor(BackupNode home, CopyUnit unit) {
+        return unit.volumes().stream()
+                .flatMap(volume -> member(volume).flatMap(other -> other.order(Purpose.BACKUP)).stream())
+                .filter(order -> order.sourceNode().equals(home.name()) || !home.canBegin())
+                .flatMap(order -> node(order.node()).stream())
+                .filter(node -> node.canGoOn(now))
+                .findFirst()
+                .or(() -> home.canBegin()
+                        ? Optional.of(home)
+                        : anyArchive(unit.volumes().getFirst()));
     }
 
     /** The volumes of workers are spread over the control nodes. */
-    private Optional<BackupNode> archiveFor(BackupNode home, Subject bound) {
-        if (home.canBegin()) {
-            return Optional.of(home);
-        }
+    Optional<BackupNode> anyArchive(String volume) {
         List<BackupNode> able = nodes.values().stream()
                 .filter(BackupNode::canBegin)
                 .sorted(Comparator.comparing(BackupNode::name))
                 .toList();
-        int hash = bound.volume().key().name().hashCode();
+        int hash = volume.hashCode();
         return able.isEmpty() ? Optional.empty() : Optional.of(able.get(Math.floorMod(hash, able.size())));
     }
 
-    private Optional<Write> resolveDoubt(Subject bound) {
-        if (bound.restorations().stream()
-                .anyMatch(each -> isRunning(each) || each.key().name().equals(doubt(bound)))) {
-            return Optional.of(mark(bound, null));
-        }
-        BackupNode home = home(bound).orElse(null);
-        Optional<VolumeCopy> probe =
-                copies.stream().filter(copy -> copy.purpose() == Purpose.FORMER).findFirst();
-        Phase answer = probe.map(VolumeCopy::phase).orElse(Phase.PENDING);
-        if (answer == Phase.READY) {
-            return Optional.of(mark(bound, null));
-        }
-        if (home == null || home.isFenced() || answer == Phase.LOST) {
-            return Optional.of(restoration(bound));
-        }
-        return probe.isPresent() ? Optional.empty() : Optional.of(create(draft("probe", Purpose.FORMER, home, bound)));
+    Optional<BackupNode> node(String name) {
+        return Optional.ofNullable(nodes.get(name));
     }
 
-    private static Write restoration(Subject bound) {
-        ResourceKey claim = bound.claim().key();
-        ObjectNode operation = Json.object().put("apiVersion", "troupe.dev/v1").put("kind", "VolumeOperation");
-        operation.putObject("metadata").put("name", doubt(bound)).put("namespace", claim.namespace());
-        operation.putObject("spec").put("type", "Restore").put("claimName", claim.name());
-        return new Write.Create(
-                new ResourceKey(Resources.VOLUME_OPERATIONS, claim.namespace(), doubt(bound)), operation);
-    }
-
-    private Optional<BackupNode> home(Subject bound) {
+    Optional<BackupNode> home(BackupSubject bound) {
         List<String> hostnames = VolumeHome.hostnames(bound.volume().view());
         return nodes.values().stream()
                 .filter(node -> hostnames.contains(node.hostname()))
                 .min(Comparator.comparing((BackupNode node) -> !node.isReady()).thenComparing(BackupNode::name));
     }
 
-    private static String doubt(Subject bound) {
-        return bound.volume().metadata().annotation(IN_DOUBT);
-    }
-
-    private static Write mark(Subject bound, @Nullable String value) {
+    static Write mark(BackupSubject bound, @Nullable String value) {
         ObjectNode patch = Json.object();
-        patch.putObject("metadata").putObject("annotations").put(IN_DOUBT, value);
+        patch.putObject("metadata").putObject("annotations").put(VolumeHome.IN_DOUBT, value);
         return new Write.Patch(bound.volume().key(), patch);
     }
 
@@ -240,22 +245,15 @@ record BackupPlan(
         return new Write.Patch(VolumeCopy.key(copy.name()), Json.object().set("spec", spec));
     }
 
-    private static Write create(ObjectNode copy) {
+    static Write create(ObjectNode copy) {
         return new Write.Create(VolumeCopy.key(new VolumeCopy(copy).name()), copy);
     }
 
-    private ObjectNode draft(String prefix, Purpose purpose, BackupNode node, Subject bound) {
-        StoredObject volume = bound.volume();
-        VolumeForm form = VolumeForm.of(volume.view());
-        return VolumeCopy.draft(
-                name(prefix, bound), purpose, node.name(), volume.key().name(), claimName(bound), form);
+    ObjectNode draft(String prefix, Purpose purpose, BackupNode node, BackupSubject bound) {
+        return bound.local().draftCopy(name(prefix, bound), purpose, node.name());
     }
 
-    private static String claimName(Subject bound) {
-        return bound.claim().key().namespace() + '/' + bound.claim().key().name();
-    }
-
-    private String name(String prefix, Subject bound) {
+    private String name(String prefix, BackupSubject bound) {
         String uid = bound.volume().header().uid().replaceAll("[^0-9a-z]", "");
         return prefix + '-' + head + '-' + uid.substring(0, Math.min(uid.length(), UID_CHARACTERS));
     }

@@ -17,9 +17,14 @@ import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.storage.backup.BackupPlan.Write;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +37,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the {@link BackupPlan} of each local volume, and warns of old backups. A key is the name of a PersistentVolume. */
+/** Executes the {@link BackupPlan} of each local volume, and warns of old backups and pauses. A key is the name of a PersistentVolume. */
 public final class VolumeBackupController implements Reconciler<String> {
     private static final String COMPONENT = "volume-backup-controller";
     private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
@@ -43,12 +48,12 @@ public final class VolumeBackupController implements Reconciler<String> {
     private final long restored;
     private final Map<String, Volume> volumes = new HashMap<>();
     private final Map<String, BackupNode> nodes = new HashMap<>();
-    private final Map<ResourceKey, StoredObject> restorations = new HashMap<>();
 
     /** By volume and name. */
     private final Map<String, Map<String, VolumeCopy>> copies = new HashMap<>();
 
-    private final Map<String, Instant> warned = new HashMap<>();
+    /** By volume and topic. */
+    private final Map<String, Map<String, Instant>> warned = new HashMap<>();
 
     private VolumeBackupController(Controller.Context context, long restored) {
         this.context = context;
@@ -76,6 +81,8 @@ public final class VolumeBackupController implements Reconciler<String> {
 
     @Override
     public void changed(Change change, Consumer<String> queue) {
+        Consumer<String> withGroup = queue.andThen(changed -> Optional.ofNullable(volumes.get(changed))
+                .ifPresent(volume -> ClaimUsers.recordedGroup(volume.object()).forEach(queue)));
         StoredObject object = change.object();
         String name = object.key().name();
         boolean exists = change.type() != Change.Type.DELETED;
@@ -83,19 +90,18 @@ public final class VolumeBackupController implements Reconciler<String> {
         switch (object.key().resource()) {
             case Resources.PERSISTENT_VOLUMES -> {
                 volumes.compute(name, (_, _) -> exists && VolumeHome.isLocal(object.view()) ? Volume.of(object) : null);
-                queue.accept(name);
-            }
-            case Resources.PERSISTENT_VOLUME_CLAIMS -> queue.accept(Json.text(spec, "volumeName"));
-            case Resources.VOLUME_COPIES -> copyChanged(new VolumeCopy(object.view()), exists, queue);
-            case Resources.VOLUME_OPERATIONS -> {
-                if (Json.text(spec, "type").equals("Restore")) {
-                    restorations.compute(object.key(), (_, _) -> exists ? object : null);
-                    context.feed()
-                            .find(claimOf(object))
-                            .ifPresent(
-                                    claim -> queue.accept(Json.text(claim.view().path("spec"), "volumeName")));
+                withGroup.accept(name);
+                if (!exists) {
+                    warned.remove(name);
                 }
             }
+            case Resources.PERSISTENT_VOLUME_CLAIMS -> withGroup.accept(Json.text(spec, "volumeName"));
+            case Resources.VOLUME_COPIES -> copyChanged(new VolumeCopy(object.tree()), exists, withGroup);
+            case Resources.VOLUME_OPERATIONS ->
+                context.feed()
+                        .find(new VolumeOperation(object).claim())
+                        .ifPresent(
+                                claim -> withGroup.accept(Json.text(claim.view().path("spec"), "volumeName")));
             case Resources.NODES -> {
                 BackupNode before = nodes.get(name);
                 BackupNode after =
@@ -110,40 +116,50 @@ public final class VolumeBackupController implements Reconciler<String> {
     }
 
     private void copyChanged(VolumeCopy copy, boolean exists, Consumer<String> queue) {
-        if (BackupPlan.isOwn(copy)) {
-            Map<String, VolumeCopy> ofVolume = copies.computeIfAbsent(copy.volume(), _ -> new HashMap<>());
-            ofVolume.compute(copy.name(), (_, _) -> exists ? copy : null);
-            if (ofVolume.isEmpty()) {
-                copies.remove(copy.volume());
-                warned.remove(copy.volume());
-            }
-            queue.accept(copy.volume());
-        }
-    }
-
-    private static ResourceKey claimOf(StoredObject operation) {
-        String name = Json.text(operation.view().path("spec"), "claimName");
-        return new ResourceKey(
-                Resources.PERSISTENT_VOLUME_CLAIMS, operation.key().namespace(), name);
+        Map<String, VolumeCopy> ofVolume = copies.computeIfAbsent(copy.volume(), _ -> new HashMap<>());
+        ofVolume.compute(copy.name(), (_, _) -> exists ? copy : null);
+        copies.remove(copy.volume(), Map.of());
+        queue.accept(copy.volume());
     }
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(String volume) {
-        BackupPlan.Subject subject = subject(volumes.get(volume));
-        List<VolumeCopy> own = List.copyOf(copies.getOrDefault(volume, Map.of()).values());
+        // The feed is never behind the copies, so the mark of a volume is seen with the end of its order.
+        BackupSubject subject = subject(Optional.ofNullable(volumes.get(volume))
+                .flatMap(known -> context.feed().find(known.object().key()))
+                .map(Volume::of)
+                .orElse(null));
+        List<BackupSubject> group = new ArrayList<>();
+        if (subject != null) {
+            group.add(subject);
+            new ClaimUsers(context.feed())
+                    .lastGroup(subject.local()).stream()
+                            .skip(1)
+                            .flatMap(other -> Stream.ofNullable(subject(Volume.of(other.volume()))))
+                            .forEach(group::add);
+            VolumeCopy.pauseWarning(subject.copies()).ifPresent(text -> warn(subject, "CopyPausesWrites", "", text));
+        }
         Instant now = context.clock().instant();
-        BackupPlan plan = new BackupPlan(subject, own, nodes, context.feed().head(), restored, now);
+        List<StoredObject> all =
+                context.feed().list(FeedFilter.of(Resources.NODES)).objects();
+        BackupPlan plan = new BackupPlan(
+                subject, group, copies(volume), nodes, all, context.feed().head(), restored, now);
         Optional<Write> write = plan.next();
         if (write.isPresent()) {
-            return execute(write.get());
+            return execute(write.get(), subject);
         }
         if (subject != null && nodes.values().stream().anyMatch(BackupNode::hasArchive)) {
-            plan.current().filter(order -> order.isTooOld(now)).ifPresent(order -> warn(subject.claim(), order, now));
+            plan.current().filter(order -> order.isTooOld(now)).ifPresent(order -> warnOfAge(subject, order));
         }
-        return CompletableFuture.completedFuture(ReconcileResult.again(own.isEmpty() ? null : LOOK_EVERY));
+        return CompletableFuture.completedFuture(
+                ReconcileResult.again(plan.copies().isEmpty() ? null : LOOK_EVERY));
     }
 
-    private BackupPlan.@Nullable Subject subject(@Nullable Volume volume) {
+    private List<VolumeCopy> copies(String volume) {
+        return List.copyOf(copies.getOrDefault(volume, Map.of()).values());
+    }
+
+    private @Nullable BackupSubject subject(@Nullable Volume volume) {
         Volume.ClaimReference reference = volume == null ? null : volume.claim();
         if (volume == null || reference == null) {
             return null;
@@ -153,46 +169,58 @@ public final class VolumeBackupController implements Reconciler<String> {
         if (claim == null || !claim.header().uid().equals(reference.uid())) {
             return null;
         }
-        Optional<Map<String, String>> ofClass = context.feed()
+        StoredObject storageClass = context.feed()
                 .find(ResourceKey.clusterScoped(Resources.STORAGE_CLASSES, volume.className()))
-                .map(found -> found.metadata().annotations());
-        Map<String, String> ofClaim = claim.metadata().annotations();
-        VolumePolicy policy = new VolumePolicy(ofClaim, ofClass.orElse(Map.of()));
-        boolean isStated =
-                ofClass.isPresent() || volume.className().isEmpty() || ofClaim.containsKey(VolumePolicy.BACKUP);
-        return new BackupPlan.Subject(
-                volume.object(),
-                claim,
-                policy,
+                .orElse(null);
+        LocalClaim local = new LocalClaim(claim, volume.object(), storageClass);
+        VolumePolicy policy = local.policy();
+        boolean isStated = storageClass != null || volume.className().isEmpty() || policy.isStated(VolumePolicy.BACKUP);
+        return new BackupSubject(
+                local,
                 isStated && !policy.isMalformed(VolumePolicy.BACKUP),
-                restorations.values().stream()
-                        .filter(operation -> claimOf(operation).equals(key))
-                        .toList());
+                VolumeOperation.in(context.feed(), key.namespace()).stream()
+                        .filter(each -> each.type() == Type.RESTORE || each.type() == Type.PROMOTE)
+                        .filter(each ->
+                                each.claim().equals(key) || each.volumes().contains(volume.name()))
+                        .toList(),
+                copies(volume.name()));
     }
 
-    private CompletionStage<ReconcileResult> execute(Write write) {
-        return ReconcileResult.of(
-                switch (write) {
-                    case Write.Create(var key, var object) -> writer.create(key, object);
-                    case Write.Patch(var key, var patch) -> writer.merge(key, patch);
-                    case Write.Delete(var copy) ->
-                        writer.delete(
-                                VolumeCopy.key(copy.name()),
-                                ObjectMetaView.of(copy.tree()).uid());
-                });
+    private CompletionStage<ReconcileResult> execute(Write write, @Nullable BackupSubject subject) {
+        return switch (write) {
+            case Write.Create(var key, var object) -> ReconcileResult.of(writer.create(key, object));
+            case Write.Patch(var key, var patch) -> ReconcileResult.of(writer.merge(key, patch));
+            case Write.Delete(var copy) ->
+                ReconcileResult.of(writer.delete(
+                        VolumeCopy.key(copy.name()),
+                        ObjectMetaView.of(copy.tree()).uid()));
+            case Write.ClearMessage(var copy) ->
+                ReconcileResult.of(writer.status(
+                        VolumeCopy.key(copy.name()),
+                        Json.object().set("status", Json.object().putNull("message"))));
+            case Write.Wait(var cause) -> {
+                warn(Objects.requireNonNull(subject), "RecoveryWaits", cause, "the recovery waits, because " + cause);
+                yield CompletableFuture.completedFuture(ReconcileResult.again(LOOK_EVERY));
+            }
+        };
     }
 
-    private void warn(StoredObject claim, VolumeCopy order, Instant now) {
-        if (now.isBefore(warned.getOrDefault(order.volume(), Instant.EPOCH).plus(WARN_EVERY))) {
-            return;
+    /** @param topic a warning with the same reason and topic is not repeated for a while */
+    private void warn(BackupSubject subject, String reason, String topic, String message) {
+        Instant now = context.clock().instant();
+        Map<String, Instant> recent = warned.computeIfAbsent(subject.local().volumeName(), _ -> new HashMap<>());
+        recent.values().removeIf(time -> !now.isBefore(time.plus(WARN_EVERY)));
+        if (recent.putIfAbsent(reason + topic, now) == null) {
+            context.events().record(subject.local().claim(), "", "Warning", reason, message, COMPONENT);
         }
-        warned.put(order.volume(), now);
+    }
+
+    private void warnOfAge(BackupSubject subject, VolumeCopy order) {
         String age = order.contentTime()
                 .map(time -> "the volume's last backup is from " + time)
                 .orElse("node " + order.node() + " has made no backup of the volume yet");
         BackupNode node = nodes.get(order.node());
         String cause = node != null && node.isReady() ? order.message() : "node " + order.node() + " is not ready";
-        context.events()
-                .record(claim, "", "Warning", "BackupTooOld", cause.isEmpty() ? age : age + ": " + cause, COMPONENT);
+        warn(subject, "BackupTooOld", "", cause.isEmpty() ? age : age + ": " + cause);
     }
 }

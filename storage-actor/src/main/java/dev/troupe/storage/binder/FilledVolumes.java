@@ -112,7 +112,7 @@ final class FilledVolumes {
                 source.form()));
         Json.child(copy, "spec")
                 .put("install", Words.of(VolumeCopy.Install.AS_IT_IS))
-                .put("pooled", ScheduleSteps.policy(object, objects).wantsPool())
+                .put("pooled", ScheduleSteps.wantsPool(object, source.form() != VolumeForm.DIRECTORY, objects))
                 .putObject("source")
                 .put("nodeName", source.node())
                 .put(source.field(), source.name());

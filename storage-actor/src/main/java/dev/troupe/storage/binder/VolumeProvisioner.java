@@ -89,16 +89,14 @@ final class VolumeProvisioner {
     private CompletionStage<ReconcileResult> local(Claim claim, StorageClass storageClass) {
         String node = claim.selectedNode().isEmpty() ? anyNode(claim, storageClass) : claim.selectedNode();
         StorageNode found = nodes.get(node);
-        return found == null
-                ? failed(claim, "no node is allowed by the class")
-                : writer.provision(
-                        claim,
-                        NewVolume.local(
-                                claim,
-                                storageClass,
-                                found.labels().getOrDefault(StorageClass.HOSTNAME, node),
-                                sizeLimit(claim, node, found.sizeLimit()),
-                                ScheduleSteps.policy(claim.object(), objects).wantsPool()));
+        if (found == null) {
+            return failed(claim, "no node is allowed by the class");
+        }
+        SizeLimit limit = sizeLimit(claim, node, found.sizeLimit());
+        boolean isFile = limit == SizeLimit.FILE_SYSTEM || claim.mode().equals("Block");
+        boolean isPooled = ScheduleSteps.wantsPool(claim.object(), isFile, objects);
+        String hostname = found.labels().getOrDefault(StorageClass.HOSTNAME, node);
+        return writer.provision(claim, NewVolume.local(claim, storageClass, hostname, limit, isPooled));
     }
 
     /** As the claim asks, if its node can do that. A block device always has a size. */

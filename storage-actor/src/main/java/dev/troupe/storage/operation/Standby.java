@@ -5,13 +5,22 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
+import dev.troupe.protocol.volume.operation.CopyUnit;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
+import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The next step for the standby copy of a volume. A complete copy goes only when a better one exists, or on request. */
 final class Standby {
@@ -21,12 +30,14 @@ final class Standby {
     private final LocalClaim claim;
     private final List<VolumeCopy> copies;
     private final String home;
+    private final List<LocalClaim> group;
 
     private Standby(Facts facts, LocalClaim claim) {
         this.facts = facts;
         this.claim = claim;
         this.copies = facts.standbys(claim.volumeName());
         this.home = facts.home(claim.volume());
+        this.group = new ClaimUsers(facts.feed()).lastGroup(claim);
     }
 
     /** @param wasDeleted whether the volume was seen to be deleted with its content; its mere absence proves nothing */
@@ -36,26 +47,68 @@ final class Standby {
             return copies.isEmpty() ? NextStep.NOTHING : discard(facts, copies.getFirst());
         }
         return LocalClaim.ofVolume(facts.feed(), volume)
-                .filter(claim -> !copies.isEmpty() || claim.policy().standby().isPresent())
+                .filter(claim -> !copies.isEmpty() || claim.policy().asksFor(VolumePolicy.STANDBY))
                 .map(claim -> new Standby(facts, claim).next())
+                .or(() -> copies.stream()
+                        .filter(copy -> !copy.unit().isEmpty()) // a volume without a claim leaves its unit
+                        .findFirst()
+                        .map(copy -> change(
+                                facts, copy, Json.object().putNull("unit").putNull("unitSize"))))
                 .orElse(NextStep.NOTHING);
     }
 
     private NextStep next() {
-        VolumePolicy policy = claim.policy();
-        if (facts.owner(claim).isPresent()) {
+        for (VolumeCopy copy : copies) {
+            if (mayHaveLostWrites(copy)) {
+                // Without its object, the node keeps the copy as an orphan.
+                return facts.find(Resources.VOLUME_COPIES, copy.name())
+                        .<NextStep>map(NextStep.Delete::new)
+                        .orElse(NextStep.NOTHING);
+            }
+        }
+        if (facts.owner(claim).isPresent()
+                || group.stream()
+                        .anyMatch(other -> !other.volume()
+                                .metadata()
+                                .annotation(VolumeHome.IN_DOUBT)
+                                .isEmpty())) {
             return new NextStep.Wait(RECHECK);
         }
         if (facts.isFenced(home)) {
-            return policy.promotesAutomatically() ? promote() : check();
+            return claim.policy().promotesAutomatically() ? promote() : check();
         }
-        if (policy.standby().isPresent()) {
-            return keep(policy.standby().get());
+        return CopyUnit.of(claim, group, facts.nodes(), this::interval)
+                .map(this::keep)
+                .orElseGet(
+                        () -> copies.isEmpty() || !facts.isReady(home) ? check() : discard(facts, copies.getFirst()));
+    }
+
+    /** Whether the volume has got other content since the copy was ordered, and no snapshot has the former one. */
+    private boolean mayHaveLostWrites(VolumeCopy copy) {
+        if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW)) {
+            return true;
         }
-        boolean isKnown = claim.storageClass() != null || policy.ofClaim().containsKey(VolumePolicy.STANDBY);
-        return copies.isEmpty() || !isKnown || policy.isMalformed(VolumePolicy.STANDBY) || !facts.isReady(home)
-                ? check()
-                : discard(facts, copies.getFirst());
+        Instant ordered = ObjectMetaView.of(copy.tree()).creationTimestamp();
+        return VolumeOperation.in(facts.feed(), claim.claim().key().namespace()).stream()
+                .filter(each -> each.volumes().contains(claim.volumeName()))
+                .filter(each -> each.type() == Type.RESTORE
+                        ? each.status("undoSnapshotName").isEmpty()
+                        : each.type() == Type.PROMOTE && !each.target().equals(copy.node()))
+                .filter(each -> each.phase() == Phase.SUCCEEDED
+                        || (each.phase() == Phase.SWITCHING && each.target().equals(home)))
+                .anyMatch(each -> ordered.getEpochSecond() < each.phaseTime().getEpochSecond());
+    }
+
+    /** A malformed annotation or a missing class changes nothing for a copy that exists. */
+    private Optional<Duration> interval(LocalClaim of) {
+        VolumePolicy policy = of.policy();
+        boolean isKnown = of.storageClass() != null || policy.isStated(VolumePolicy.STANDBY);
+        return isKnown && !policy.isMalformed(VolumePolicy.STANDBY)
+                ? policy.standby()
+                : facts.standbys(of.volumeName()).stream()
+                        .map(VolumeCopy::interval)
+                        .findFirst()
+                        .or(policy.inherited()::standby);
     }
 
     private NextStep promote() {
@@ -66,6 +119,18 @@ final class Standby {
                         .anyMatch(other -> other.claim().equals(of) && !other.isFinished())) {
             return check();
         }
+        if (facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
+                .map(object -> new VolumeCopy(object.view()))
+                .filter(other -> other.purpose() == VolumeCopy.Purpose.BACKUP)
+                .filter(backup ->
+                        group.stream().anyMatch(other -> other.volumeName().equals(backup.volume())))
+                .anyMatch(backup -> backup.contentTime().filter(copy::isTooOld).isPresent())) {
+            return new NextStep.Warn(
+                    claim.claim(),
+                    "RecoveryWaits",
+                    "The standby copy is not promoted, because the backup is newer."
+                            + " Run troupe volume restore or troupe volume promote");
+        }
         // A failed attempt is repeated only with a changed order, or with newer content.
         String name = VolumeOperation.name(
                 "promote",
@@ -74,41 +139,65 @@ final class Standby {
         ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, of.namespace(), name);
         return facts.feed().find(key).isPresent()
                 ? check()
-                : new NextStep.Create(key, VolumeOperation.draft(key, VolumeOperation.Type.PROMOTE, of.name()));
+                : new NextStep.Create(key, VolumeOperation.draft(key, Type.PROMOTE, of.name()));
     }
 
-    private NextStep keep(Duration interval) {
-        VolumeCopy best = copies.stream().filter(this::isUseful).findFirst().orElse(null);
+    private NextStep keep(CopyUnit unit) {
+        NodeChoice choice = choose(unit);
+        VolumeCopy best = useful(claim.volumeName())
+                .filter(copy -> choice.node().isEmpty() || copy.node().equals(choice.node()))
+                .findFirst()
+                .orElse(null);
         for (VolumeCopy copy : copies) {
-            boolean isReplaced = best != null && best.phase() == VolumeCopy.Phase.READY && !copy.equals(best);
+            boolean isReplaced = best != null && !copy.equals(best) && replaces(best, copy);
             if (isReplaced || copy.phase() == VolumeCopy.Phase.LOST || copy.phase() == VolumeCopy.Phase.INSTALLED) {
                 return discard(facts, copy);
             }
         }
         if (best == null) {
-            return create(interval);
+            return facts.isReady(home) ? create(unit, choice) : new NextStep.Wait(RECHECK);
         }
-        return best.sourceNode().equals(home) && best.interval().equals(interval)
-                ? check()
-                : change(facts, best, follow(Json.object(), interval));
+        // If no node can take them all, the copies that exist must not wait for the others.
+        CopyUnit actual = choice.node().isEmpty()
+                ? new CopyUnit(membersOn(best.node(), unit), unit.hostnames(), unit.interval())
+                : unit;
+        return actual.isFollowedBy(best, home) ? check() : change(facts, best, actual.spec(home, claim.volumeName()));
     }
 
-    private boolean isUseful(VolumeCopy copy) {
-        return !copy.node().equals(home) && !facts.isFenced(copy.node());
+    private static boolean replaces(VolumeCopy best, VolumeCopy other) {
+        Instant needed = other.contentTime().orElse(Instant.MIN);
+        return best.phase() == VolumeCopy.Phase.READY
+                && !best.contentTime().orElse(needed).isBefore(needed);
     }
 
-    private NextStep create(Duration interval) {
-        if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW) || !facts.isReady(home)) {
-            return new NextStep.Wait(RECHECK);
-        }
-        List<LocalClaim> group = facts.group(claim);
-        List<String> ofOthers = group.stream()
-                .flatMap(other -> facts.standbys(other.volumeName()).stream())
+    private NodeChoice choose(CopyUnit unit) {
+        List<String> present = Stream.concat(
+                        unit.volumes().stream(), group.stream().map(LocalClaim::volumeName))
+                .flatMap(this::useful)
                 .map(VolumeCopy::node)
+                .distinct()
                 .toList();
-        NodeChoice choice = facts.canCopy(home)
-                ? NodeChoice.of(facts, group, "", ofOthers)
-                : new NodeChoice("", "its node runs a version that cannot copy volumes");
+        return present.stream()
+                .filter(node -> membersOn(node, unit).equals(unit.volumes()))
+                .findFirst()
+                .map(node -> new NodeChoice(node, ""))
+                .orElseGet(() -> facts.canCopy(home)
+                        ? NodeChoice.of(facts, group, "", present)
+                        : new NodeChoice("", "its node runs a version that cannot copy volumes"));
+    }
+
+    private List<String> membersOn(String node, CopyUnit unit) {
+        return unit.volumes().stream()
+                .filter(volume -> useful(volume).anyMatch(copy -> copy.node().equals(node)))
+                .toList();
+    }
+
+    private Stream<VolumeCopy> useful(String volume) {
+        List<VolumeCopy> all = volume.equals(claim.volumeName()) ? copies : facts.standbys(volume);
+        return all.stream().filter(copy -> !copy.node().equals(home) && !facts.isFenced(copy.node()));
+    }
+
+    private NextStep create(CopyUnit unit, NodeChoice choice) {
         if (choice.node().isEmpty()) {
             return new NextStep.Warn(
                     claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
@@ -120,13 +209,8 @@ final class Standby {
                 choice.node(),
                 Long.toString(facts.feed().head()));
         ObjectNode copy = claim.draftCopy(name, VolumeCopy.Purpose.STANDBY, choice.node());
-        follow(Json.child(copy, "spec"), interval);
+        Json.child(copy, "spec").setAll(unit.spec(home, claim.volumeName()).removeNulls());
         return new NextStep.Create(VolumeCopy.key(name), copy);
-    }
-
-    private ObjectNode follow(ObjectNode spec, Duration interval) {
-        spec.putObject("source").put("nodeName", home).put("volumeName", claim.volumeName());
-        return spec.put("intervalSeconds", interval.toSeconds());
     }
 
     private NextStep check() {

@@ -4,6 +4,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.storage.snapshot.plan.StorageObjects;
 import java.util.List;
 import java.util.Optional;
@@ -29,5 +30,10 @@ public record FeedObjects(ChangeFeed feed, Consumer<ResourceKey> read) implement
         FeedFilter filter = FeedFilter.of(resource);
         return feed.list(namespace.isEmpty() ? filter : filter.inNamespace(namespace))
                 .objects();
+    }
+
+    @Override
+    public ClaimUsers users() {
+        return new ClaimUsers(feed);
     }
 }

@@ -7,6 +7,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.PodClaims;
+import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.storage.snapshot.plan.ContentView;
 import dev.troupe.storage.snapshot.plan.ScheduleSteps;
 import dev.troupe.storage.snapshot.plan.SnapshotView;
@@ -24,10 +26,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Creates and deletes the snapshots that the annotations of claims and classes ask for. */
 public final class SnapshotScheduleController extends StepReconciler {
     /** The warnings that each claim has got. */
-    private final Map<ResourceKey, List<String>> warned = new HashMap<>();
+    private final Map<ResourceKey, Map<String, String>> warned = new HashMap<>();
 
     private SnapshotScheduleController(Controller.Context context) {
-        super(context, "snapshot-schedule-controller", Set.of(Resources.PERSISTENT_VOLUME_CLAIMS));
+        super(
+                context,
+                "snapshot-schedule-controller",
+                Set.of(Resources.PERSISTENT_VOLUME_CLAIMS, SnapshotView.RESOURCE));
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
@@ -45,6 +50,7 @@ public final class SnapshotScheduleController extends StepReconciler {
                 FeedFilter.of(Resources.PERSISTENT_VOLUME_CLAIMS),
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.STORAGE_CLASSES),
+                FeedFilter.of(Resources.PODS).matching(PodClaims::mayExist),
                 FeedFilter.of(Resources.NODES));
     }
 
@@ -53,18 +59,24 @@ public final class SnapshotScheduleController extends StepReconciler {
         if (change.type() == Change.Type.DELETED) {
             warned.remove(change.object().key());
         }
+        if (change.object().key().resource().equals(Resources.PODS)) {
+            LocalClaim.claimsOf(change.object()).forEach(queue);
+        }
         super.changed(change, queue);
     }
 
     @Override
-    StorageStep decide(StoredObject claim, StorageObjects objects, Instant now) {
-        ScheduleSteps steps = ScheduleSteps.of(claim, objects).orElse(null);
+    StorageStep decide(StoredObject object, StorageObjects objects, Instant now) {
+        if (object.key().resource().equals(SnapshotView.RESOURCE)) {
+            return ScheduleSteps.ofSnapshot(object, objects);
+        }
+        ScheduleSteps steps = ScheduleSteps.of(object, objects).orElse(null);
         if (steps == null) {
             return StorageStep.NOTHING;
         }
-        List<String> problems = steps.problems();
-        if (!problems.equals(warned.put(claim.key(), problems))) {
-            problems.forEach(problem -> warn(claim, "VolumePolicyIgnored", problem));
+        Map<String, String> problems = steps.problems();
+        if (!problems.equals(warned.put(object.key(), problems))) {
+            problems.forEach((problem, reason) -> warn(object, reason, problem));
         }
         return steps.next(now);
     }

@@ -9,6 +9,7 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.snapshot.plan.StorageObjects;
@@ -35,7 +36,7 @@ abstract class StepReconciler implements Reconciler<ResourceKey> {
     private final Map<ResourceKey, Set<ResourceKey>> reads = new HashMap<>();
 
     /** Nodes change often, and decisions read only this of them. */
-    private record NodeFacts(String hostname, boolean isWorking, boolean makesCopies) {}
+    private record NodeFacts(String hostname, boolean isWorking, ClusterVersion version) {}
 
     private final Map<ResourceKey, NodeFacts> nodes = new HashMap<>();
 
@@ -59,7 +60,7 @@ abstract class StepReconciler implements Reconciler<ResourceKey> {
             NodeFacts facts = new NodeFacts(
                     VolumeHome.hostname(object.view()),
                     object.asNode().isWorking(),
-                    StorageObjects.makesCopies(object));
+                    ClusterVersion.of(object.asNode()));
             if (facts.equals(nodes.put(key, facts))) {
                 return;
             }

@@ -13,7 +13,9 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VolumeBackupControllerTest {
     private static final ResourceKey VOLUME = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, "pv");
@@ -123,7 +127,7 @@ class VolumeBackupControllerTest {
     private StoredObject awaitRestoration() {
         await().until(() -> cluster.existing(VOLUME)
                         .metadata()
-                        .annotation(BackupPlan.IN_DOUBT)
+                        .annotation(VolumeHome.IN_DOUBT)
                         .isEmpty()
                 && cluster.committed(Resources.VOLUME_OPERATIONS).size() == 1);
         awaitLive();
@@ -219,5 +223,159 @@ class VolumeBackupControllerTest {
         cluster.remove(ResourceKey.clusterScoped(Resources.NODES, "w1"));
 
         assertThat(awaitRestoration().view().path("spec").toString()).contains("\"Restore\"", "\"db\"");
+    }
+
+    private void annotate(ResourceKey key, String name, String value) {
+        cluster.edit(key, tree -> tree.withObject("/metadata/annotations").put(name, value));
+    }
+
+    /** Adds the claim "log" with the volume "pv2", which the last pod has used together with "db". */
+    private ResourceKey secondVolume() {
+        annotate(VOLUME, ClaimUsers.GROUP, "pv,pv2");
+        StoredObject claim = cluster.put((ObjectNode) Json.read("""
+                {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "log"},
+                 "spec": {"volumeName": "pv2"}}"""));
+        ObjectNode volume = cluster.existing(VOLUME).tree();
+        volume.withObject("/metadata").put("name", "pv2").remove("uid");
+        volume.withObject("/spec/claimRef")
+                .put("name", "log")
+                .put("uid", claim.header().uid());
+        cluster.put(volume);
+        return claim.key();
+    }
+
+    /** A standby copy on w2, whose status is of the time before the restoration. The volume's own node is gone. */
+    private VolumeCopy standbyOfLost(String volume) {
+        node("w2", false, true);
+        cluster.find(ResourceKey.clusterScoped(Resources.NODES, "w1")).ifPresent(node -> cluster.remove(node.key()));
+        ObjectNode copy =
+                VolumeCopy.draft("standby-" + volume, Purpose.STANDBY, "w2", volume, "", VolumeForm.DIRECTORY);
+        copy.withObject("/spec").put("intervalSeconds", 10);
+        copy.putObject("status")
+                .put("phase", "Ready")
+                .put("contentTime", hour(1))
+                .put("message", "an old failure");
+        return new VolumeCopy(cluster.put(copy).view());
+    }
+
+    private static String hour(int hour) {
+        return "2025-01-01T0" + hour + ":00:00Z";
+    }
+
+    private void answerBackups(int count, int hour) {
+        await().until(
+                        () -> live().stream()
+                                .filter(copy -> !copy.sourceBackup().isEmpty())
+                                .toList(),
+                        all -> all.size() == count)
+                .forEach(probe -> {
+                    report(probe, "contentTime", hour(hour));
+                    report(probe, "phase", "Ready");
+                });
+    }
+
+    private void awaitWaiting(String cause) {
+        await().untilAsserted(
+                        () -> assertThat(events.messages("RecoveryWaits")).anyMatch(text -> text.contains(cause)));
+        assertThat(cluster.committed(Resources.VOLUME_OPERATIONS)).isEmpty();
+    }
+
+    private void awaitOperations(String... types) {
+        await().untilAsserted(() -> assertThat(cluster.committed(Resources.VOLUME_OPERATIONS))
+                .map(each -> each.view().at("/spec/type").asText())
+                .containsExactly(types));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, Promote", "4, Restore"})
+    void recoveryTakesTheNewestCopyByFreshReports(int hourOfBackup, String type) throws IOException {
+        VolumeCopy standby = standbyOfLost("pv");
+        startFromBackup();
+        awaitWaiting("w2 has not reported");
+        report(standby, "contentTime", hour(3));
+        report(standby, "message", "w1 is gone");
+        answerBackups(1, hourOfBackup);
+        awaitOperations(type);
+        awaitLive("STANDBY w2");
+    }
+
+    @Test
+    void recoveryWaitsForTheStandbysNodeUntilThatIsDeleted() throws IOException {
+        standbyOfLost("pv");
+        node("w2", false, false);
+        startFromBackup();
+        awaitWaiting("delete its Node");
+        cluster.remove(ResourceKey.clusterScoped(Resources.NODES, "w2"));
+        awaitOperations("Restore");
+    }
+
+    @Test
+    void theVolumesOfAPodComeBackInTheSameWay() {
+        secondVolume();
+        standbyOfLost("pv");
+        cluster.committed(Resources.PERSISTENT_VOLUMES)
+                .forEach(volume ->
+                        annotate(volume.key(), VolumeHome.IN_DOUBT, volume.key().name()));
+        start();
+        answerBackups(2, 0);
+        awaitWaiting("all volumes of its pods");
+        standbyOfLost("pv2");
+        awaitOperations("Promote", "Promote");
+    }
+
+    @Test
+    void theBackupsOfAPodAreOneUnitUntilAClaimLeaves() {
+        node("c2", true, true);
+        ResourceKey log = secondVolume();
+        annotate(log, VolumePolicy.BACKUP, "5m");
+        start();
+        await().until(() -> live().size() == 2);
+        assertThat(live())
+                .map(copy -> List.<Object>of(copy.node(), copy.unit(), copy.unitSize(), copy.interval()))
+                .containsOnly(
+                        List.of(live().getFirst().node(), live().getFirst().unit(), 2, Duration.ofMinutes(5)));
+        annotate(log, VolumePolicy.BACKUP, "off");
+        await().untilAsserted(() -> assertThat(live()).map(VolumeCopy::unit).containsExactly(""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Off, 1h, 1", "1w, 1h, 1", "'', 1h, 1", "daily, off, 24", "daily, weekly, 24"})
+    void aMistypedIntervalStillGivesBackups(String ofClaim, String ofClass, int hours) {
+        policy(ofClaim);
+        annotate(ResourceKey.clusterScoped(Resources.STORAGE_CLASSES, "standard"), VolumePolicy.BACKUP, ofClass);
+        start();
+        awaitLive("BACKUP c1 w1");
+        assertThat(live().getFirst().interval()).hasHours(hours);
+    }
+
+    @Test
+    void anEphemeralClaimMustAskForBackupsItself() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        cluster.edit(
+                CLAIM, claim -> claim.withArray("/metadata/ownerReferences").add(Json.read("""
+                {"apiVersion": "v1", "kind": "Pod", "name": "p", "uid": "u", "controller": true}""")));
+        awaitLive();
+        policy("1h");
+        awaitLive("BACKUP c1 w1");
+    }
+
+    @Test
+    void anOrderStaysWhenTheVolumesNodeGetsATarget() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        node("w1", true, true);
+        policy("2h");
+        await().until(() -> live().getFirst().interval().toHours() == 2);
+        assertThat(copies()).map(VolumeCopy::node).containsExactly("c1");
+    }
+
+    @Test
+    void aPauseIsToldOnTheClaim() {
+        start();
+        awaitLive("BACKUP c1 w1");
+        report(live().getFirst(), "pauseMillis", "2200");
+        await().untilAsserted(() ->
+                assertThat(events.messages("CopyPausesWrites")).anyMatch(text -> text.contains("2200 ms")));
     }
 }

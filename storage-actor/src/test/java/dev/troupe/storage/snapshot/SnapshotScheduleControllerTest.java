@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.storage.snapshot.plan.ScheduleSteps;
 import dev.troupe.storage.snapshot.plan.SnapshotView;
 import dev.troupe.storage.snapshot.plan.StorageStep;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +81,10 @@ class SnapshotScheduleControllerTest {
 
         cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "hourly");
         cluster.awaitEvent("VolumePolicyIgnored", "every=1h,keep=24");
+        pass(10);
+        answer("014000", "Ready");
+        awaitSnapshots("013000", "014000", "mine");
+        cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "off");
         assertThat(nextStep()).isEqualTo(StorageStep.NOTHING);
     }
 
@@ -110,5 +117,82 @@ class SnapshotScheduleControllerTest {
             pass(1);
         }
         awaitSnapshots("u1", "u2", "u3", "u4", "u5");
+    }
+
+    private void awaitReady(int count) {
+        await().untilAsserted(() -> assertThat(cluster.objects.committed(SnapshotView.RESOURCE))
+                .hasSize(count)
+                .allMatch(snapshot -> snapshot.view().at("/status/readyToUse").asBoolean()));
+    }
+
+    private List<VolumeCopy> awaitUnit(int size) {
+        return await().until(
+                        () -> cluster.objects.committed(Resources.VOLUME_COPIES).stream()
+                                .map(copy -> new VolumeCopy(copy.view()))
+                                .filter(copy -> copy.phase() == VolumeCopy.Phase.PENDING && !copy.isToBeDiscarded())
+                                .toList(),
+                        all -> all.size() == size
+                                && all.stream()
+                                        .allMatch(copy -> copy.unitSize() == size
+                                                && copy.unit()
+                                                        .equals(all.getFirst().unit())));
+    }
+
+    @Test
+    void theSnapshotsOfAPodAreOneUnitThatWaitsForNoMissingMember() {
+        ResourceKey log = cluster.claim("log", "n1", "1Gi", "");
+        cluster.awaitField(log, "/status/phase", "Bound");
+        cluster.annotate(cluster.volumeOf(log), VolumeContent.KEY, VolumeContent.CREATED);
+        ResourceKey pod = cluster.create(Resources.PODS, """
+                {apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: db}, spec: {containers: [{name: c, image: i}], volumes: [
+                  {name: a, persistentVolumeClaim: {claimName: data}}, {name: b, persistentVolumeClaim: {claimName: log}}]}}""");
+        cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
+        cluster.awaitEvent("VolumePolicyIncomplete", "the claim log");
+        cluster.annotate(log, VolumePolicy.SNAPSHOTS, "every=1h,keep=2");
+        cluster.installApi();
+        awaitUnit(2).forEach(copy -> cluster.answer(VolumeCopy.key(copy.name()), "Ready", ""));
+        cluster.objects.erase(pod);
+        awaitReady(2);
+        pass(10);
+        for (String name : List.of("data", "log")) {
+            VolumeCopy order = awaitUnit(2).stream()
+                    .filter(copy -> copy.claim().endsWith(name))
+                    .findFirst()
+                    .orElseThrow();
+            cluster.objects.delete(new ResourceKey(SnapshotView.RESOURCE, "shop", name + "-20260101-001000"));
+            cluster.awaitField(VolumeCopy.key(order.name()), "/spec/discard", "true");
+        }
+        awaitUnit(2);
+        pass(1);
+        cluster.annotate(log, VolumePolicy.SNAPSHOTS, "off");
+        assertThat(awaitUnit(1)).map(VolumeCopy::claim).containsExactly("shop/data");
+        cluster.answer(VolumeCopy.key(awaitUnit(1).getFirst().name()), "Ready", "");
+        awaitReady(3);
+        pass(1);
+        cluster.annotate(log, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
+        awaitUnit(2);
+        pass(10);
+        cluster.objects.delete(log);
+        assertThat(awaitUnit(1)).map(VolumeCopy::claim).containsExactly("shop/data");
+    }
+
+    @Test
+    void thePoolIsTheDefaultWhenAllNodesAreUpgraded() {
+        String pool = "/metadata/annotations/local.troupe.dev~1pool";
+        cluster.create(Resources.NODES, "{apiVersion: v1, kind: Node, metadata: {name: joining}}");
+        declare("TroupeClusterVersion4");
+        ResourceKey early = cluster.claim("early", "n1", "1Gi", "");
+        cluster.awaitField(early, "/status/phase", "Bound");
+        assertThat(cluster.field(cluster.volumeOf(early), pool)).isEmpty();
+        declare("TroupeClusterVersion5");
+        cluster.awaitField(cluster.volumeOf(early), pool, "true");
+        cluster.annotate(early, VolumeHome.POOL, "False");
+        cluster.awaitField(cluster.volumeOf(early), pool, "");
+    }
+
+    private void declare(String version) {
+        cluster.objects.edit(
+                ResourceKey.clusterScoped(Resources.NODES, "n2"),
+                node -> node.withObject("/status").putArray("declaredFeatures").add(version));
     }
 }

@@ -10,6 +10,7 @@ import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -97,6 +98,13 @@ public final class ContentSteps {
                 .putObject("source")
                 .put("nodeName", node)
                 .put("volumeName", name);
+        String round = content.snapshot(objects).map(SnapshotView::round).orElse("");
+        if (!round.isEmpty()) {
+            // Users can write the annotation, and must not join a unit of another namespace.
+            Json.child(copy, "spec")
+                    .put("unit", VolumeOperation.name("unit", Json.text(claim, "namespace"), round))
+                    .put("unitSize", Integer.parseInt(round.substring(round.lastIndexOf('/') + 1)));
+        }
         return new StorageStep.Create(VolumeCopy.key(content.copyName()), copy);
     }
 

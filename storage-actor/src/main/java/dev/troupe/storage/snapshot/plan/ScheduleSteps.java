@@ -6,28 +6,38 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.volume.VolumeContent;
+import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
+import dev.troupe.protocol.volume.operation.CopyUnit;
+import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Follows the annotations of a claim with a local volume: its place in the pool, and its scheduled snapshots. */
+/**
+ * Follows the annotations of a claim with a local volume: its place in the pool, its group, and its scheduled snapshots.
+ *
+ * <p>The first member of a {@link CopyUnit} begins each round of snapshots, and the others join it. A round is given up if the
+ * unit changes or its first snapshot is deleted.
+ */
 public final class ScheduleSteps {
     /** An annotation of a scheduled snapshot. Those of an earlier claim of the same name stay. */
     private static final String VOLUME = "local.troupe.dev/volume";
 
     private static final int KEPT_OF_UNDO = 5;
+    private static final int MAX_KEPT = 999;
     private static final int MAX_CLAIM_CHARS = 200;
 
     /** A snapshot that is not ready is replaced after its interval, but no earlier than this. */
@@ -40,12 +50,28 @@ public final class ScheduleSteps {
     private final StoredObject volume;
     private final StorageObjects objects;
     private final VolumePolicy policy;
+    private final LocalClaim local;
+    private final List<SnapshotView> newestFirst;
+    private final List<SnapshotView> scheduled;
 
     private ScheduleSteps(StoredObject claim, StoredObject volume, StorageObjects objects) {
         this.claim = claim;
         this.volume = volume;
         this.objects = objects;
-        this.policy = policy(claim, objects);
+        this.local = new LocalClaim(claim, volume, objects.classOf(claim).orElse(null));
+        this.policy = local.policy();
+        this.newestFirst = SnapshotView.of(claim.key(), objects).stream()
+                .sorted(Comparator.comparing(SnapshotView::created)
+                        .thenComparing(snapshot -> snapshot.object().key())
+                        .reversed())
+                .toList();
+        this.scheduled = newestFirst.stream()
+                .filter(snapshot -> snapshot.createdBy().equals(SnapshotView.SCHEDULE)
+                        && snapshot.object()
+                                .metadata()
+                                .annotation(VOLUME)
+                                .equals(volume.key().name()))
+                .toList();
     }
 
     /** Empty unless the claim has a local volume. */
@@ -56,77 +82,165 @@ public final class ScheduleSteps {
                 .map(volume -> new ScheduleSteps(claim, volume, objects));
     }
 
-    public static VolumePolicy policy(StoredObject claim, StorageObjects objects) {
-        return new VolumePolicy(
-                claim.metadata().annotations(),
-                objects.classOf(claim)
-                        .map(found -> found.metadata().annotations())
-                        .orElse(Map.of()));
+    /** Deletes a snapshot that waits for its unit, which goes on without a deleted claim. */
+    public static StorageStep ofSnapshot(StoredObject object, StorageObjects objects) {
+        SnapshotView snapshot = new SnapshotView(object);
+        boolean isLeft = !snapshot.round().isEmpty()
+                && !snapshot.isTerminating()
+                && snapshot.isUnfinished(objects)
+                && objects.find(Resources.PERSISTENT_VOLUME_CLAIMS, snapshot.namespace(), snapshot.claim())
+                        .flatMap(claim -> of(claim, objects))
+                        .isEmpty();
+        return isLeft ? new StorageStep.Delete(object) : StorageStep.NOTHING;
     }
 
-    public List<String> problems() {
-        List<String> problems = new ArrayList<>(policy.problems());
+    /** The pool becomes the default when all nodes are upgraded, so that an upgrade can be rolled back until then. */
+    public static boolean wantsPool(StoredObject claim, boolean isFile, StorageObjects objects) {
+        Map<String, String> ofClass = objects.classOf(claim)
+                .map(found -> found.metadata().annotations())
+                .orElse(Map.of());
+        return new VolumePolicy(claim.metadata().annotations(), ofClass)
+                .wantsPool(isFile && CopyUnit.isSupported(objects.list(Resources.NODES, "")));
+    }
+
+    /** The reasons of the claim's warnings, by their messages. */
+    public Map<String, String> problems() {
+        Map<String, String> problems = new TreeMap<>();
+        policy.problems().forEach(problem -> problems.put(problem, "VolumePolicyIgnored"));
         if (policy.snapshots().isPresent() && !hasApi()) {
-            problems.add("no snapshots are taken, because the cluster lacks the definition " + SnapshotView.RESOURCE);
+            problems.put(
+                    "no snapshots are taken, because the cluster lacks the definition " + SnapshotView.RESOURCE,
+                    "VolumePolicyIgnored");
+        }
+        for (LocalClaim other : objects.users().lastGroup(local)) {
+            Stream.of(VolumePolicy.SNAPSHOTS, VolumePolicy.STANDBY, VolumePolicy.BACKUP)
+                    .filter(key -> policy.asksFor(key) && !other.policy().isStated(key))
+                    .map(key -> "the claim " + other.claim().key().name() + " of the same pods lacks the annotation "
+                            + key + ", so the copies have only a part of their data. Give it a value, or \"off\"")
+                    .forEach(problem -> problems.put(problem, "VolumePolicyIncomplete"));
         }
         return problems;
     }
 
     public StorageStep next(Instant now) {
-        if (policy.wantsPool() && volume.metadata().annotation(VolumeHome.POOL).isEmpty()) {
+        if (volume.metadata().annotation(VolumeHome.POOL).isEmpty()
+                && wantsPool(claim, local.form() != VolumeForm.DIRECTORY, objects)) {
             return StorageStep.annotate(volume, VolumeHome.POOL, "true");
         }
-        List<SnapshotView> newestFirst = SnapshotView.of(claim.key(), objects).stream()
-                .sorted(Comparator.comparing(SnapshotView::created)
-                        .thenComparing(snapshot -> snapshot.object().key())
-                        .reversed())
-                .toList();
-        List<SnapshotView> scheduled = newestFirst.stream()
-                .filter(snapshot -> snapshot.createdBy().equals(SnapshotView.SCHEDULE)
-                        && snapshot.object()
-                                .metadata()
-                                .annotation(VOLUME)
-                                .equals(volume.key().name()))
-                .toList();
+        if (VolumeHome.wantsPool(volume.view()) && !policy.wantsPool(true)) {
+            return StorageStep.annotate(volume, VolumeHome.POOL, "");
+        }
+        List<LocalClaim> group = objects.users().lastGroup(local);
+        List<String> names = group.size() == 1
+                ? List.of()
+                : group.stream().map(LocalClaim::volumeName).sorted().toList();
+        if (!names.equals(ClaimUsers.recordedGroup(volume)) && objects.users().isUsed(local)) {
+            return StorageStep.annotate(volume, ClaimUsers.GROUP, String.join(",", names));
+        }
+        Map<String, ScheduleSteps> steps = new TreeMap<>(Map.of(local.volumeName(), this));
+        group.stream()
+                .skip(1)
+                .forEach(other -> objects.find(other.claim().key())
+                        .flatMap(found -> of(found, objects))
+                        .ifPresent(found -> steps.put(other.volumeName(), found)));
+        Optional<CopyUnit> unit = CopyUnit.of(
+                local,
+                group,
+                objects.list(Resources.NODES, ""),
+                other -> Optional.ofNullable(steps.get(other.volumeName()))
+                        .flatMap(ScheduleSteps::schedule)
+                        .map(VolumePolicy.Schedule::every));
+        steps.keySet().retainAll(unit.map(CopyUnit::volumes).orElse(List.of()));
+        List<ScheduleSteps> members = List.copyOf(steps.values());
         Stream<SnapshotView> ofUndo = newestFirst.stream()
                 .filter(snapshot -> snapshot.createdBy().equals("undo") && snapshot.isReady())
                 .skip(KEPT_OF_UNDO);
-        return Stream.concat(ofUndo, surplus(scheduled, now))
+        return Stream.concat(ofUndo, surplus(unit.orElse(null), members, now))
                 .findFirst()
                 .filter(_ -> !hasOperation())
                 .<StorageStep>map(snapshot -> new StorageStep.Delete(snapshot.object()))
-                .or(() -> policy.snapshots().map(schedule -> take(schedule, scheduled, now)))
+                .or(() -> unit.map(found -> take(found, members, now)))
                 .orElse(StorageStep.NOTHING);
     }
 
-    private Stream<SnapshotView> surplus(List<SnapshotView> scheduled, Instant now) {
-        VolumePolicy.Schedule schedule = policy.snapshots().orElse(null);
-        if (schedule == null) {
-            return scheduled.stream().filter(snapshot -> snapshot.isLost(objects));
+    /** In place of a malformed schedule, that of the last snapshot goes on. */
+    private String scheduleText() {
+        return policy.isMalformed(VolumePolicy.SNAPSHOTS) && !scheduled.isEmpty()
+                ? scheduled.getFirst().object().metadata().annotation(VolumePolicy.SNAPSHOTS)
+                : policy.value(VolumePolicy.SNAPSHOTS);
+    }
+
+    /** If the class must stand in, nobody knows how many snapshots the claim wants to keep. */
+    private Optional<VolumePolicy.Schedule> schedule() {
+        return new VolumePolicy(Map.of(VolumePolicy.SNAPSHOTS, scheduleText()), Map.of())
+                .snapshots()
+                .or(() -> policy.inherited()
+                        .snapshots()
+                        .filter(_ -> policy.isMalformed(VolumePolicy.SNAPSHOTS))
+                        .map(ofClass -> new VolumePolicy.Schedule(ofClass.every(), MAX_KEPT)));
+    }
+
+    private Stream<SnapshotView> surplus(@Nullable CopyUnit unit, List<ScheduleSteps> members, Instant now) {
+        Stream<SnapshotView> givenUp = unfinished()
+                .filter(snapshot -> !snapshot.round().isEmpty())
+                .filter(snapshot -> unit == null
+                        || !isOf(unit, snapshot)
+                        || !members.getFirst().hasJoined(snapshot));
+        if (unit == null) {
+            return Stream.concat(givenUp, scheduled.stream().filter(snapshot -> snapshot.isLost(objects)));
         }
         // The newest one tells when the next is due, even if it is lost. A full disk would cause a loop otherwise.
         Stream<SnapshotView> lost = scheduled.stream().skip(1).filter(snapshot -> snapshot.isLost(objects));
-        Stream<SnapshotView> stuck = scheduled.stream()
-                .filter(snapshot -> isUnfinished(snapshot) && !now.isBefore(deadline(snapshot, schedule)) && canTake());
+        Stream<SnapshotView> stuck =
+                unfinished().filter(snapshot -> !now.isBefore(deadline(snapshot, unit)) && canTake());
+        // The shorter interval of one member must not shorten the history of another.
+        long keep = members.stream()
+                .flatMap(member -> member.schedule().stream())
+                .mapToLong(each -> each.every().multipliedBy(each.keep()).dividedBy(unit.interval()))
+                .max()
+                .orElseThrow();
         Stream<SnapshotView> old =
-                scheduled.stream().filter(SnapshotView::isReady).skip(schedule.keep());
-        return Stream.concat(Stream.concat(lost, stuck), old);
+                scheduled.stream().filter(SnapshotView::isReady).skip(Math.min(keep, MAX_KEPT));
+        return Stream.of(givenUp, lost, stuck, old).flatMap(snapshots -> snapshots);
     }
 
-    private StorageStep take(VolumePolicy.Schedule schedule, List<SnapshotView> scheduled, Instant now) {
-        Optional<SnapshotView> unfinished =
-                scheduled.stream().filter(this::isUnfinished).findFirst();
-        Instant due = unfinished
-                .map(snapshot -> deadline(snapshot, schedule))
-                .orElseGet(() -> scheduled.isEmpty()
-                        ? now
-                        : scheduled.getFirst().created().plus(schedule.every()));
+    private StorageStep take(CopyUnit unit, List<ScheduleSteps> members, Instant now) {
+        Instant due = unfinished()
+                .findFirst()
+                .map(snapshot -> deadline(snapshot, unit))
+                .orElseGet(() -> members.stream()
+                        .map(member -> member.scheduled.isEmpty()
+                                ? now
+                                : member.scheduled.getFirst().created().plus(unit.interval()))
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow());
+        Optional<SnapshotView> begun = members.getFirst()
+                .unfinished()
+                .filter(snapshot -> isOf(unit, snapshot) && !hasJoined(snapshot))
+                .findFirst();
+        if (begun.isPresent()) {
+            return create(begun.get().round(), now);
+        }
         if (now.isBefore(due)) {
             return new StorageStep.Wait(Duration.between(now, due));
         }
-        if (unfinished.isPresent() || !canTake()) {
-            return StorageStep.NOTHING;
-        }
+        boolean begins = unit.volumes().getFirst().equals(local.volumeName())
+                && members.stream()
+                        .allMatch(member -> member.canTake()
+                                && member.unfinished().findAny().isEmpty());
+        String round = members.size() == 1 ? "" : unit.name() + "/" + now + "/" + members.size();
+        return begins ? create(round, now) : StorageStep.NOTHING;
+    }
+
+    private static boolean isOf(CopyUnit unit, SnapshotView snapshot) {
+        return snapshot.round().startsWith(unit.name() + "/");
+    }
+
+    private boolean hasJoined(SnapshotView other) {
+        return scheduled.stream().anyMatch(snapshot -> snapshot.round().equals(other.round()));
+    }
+
+    private StorageStep create(String round, Instant now) {
         String source = claim.key().name();
         String name =
                 source.substring(0, Math.min(source.length(), MAX_CLAIM_CHARS)).replaceAll("[.-]+$", "")
@@ -137,26 +251,25 @@ public final class ScheduleSteps {
                 .put("namespace", claim.key().namespace())
                 .put("name", name);
         metadata.putObject("labels").put(SnapshotView.CREATED_BY, SnapshotView.SCHEDULE);
-        metadata.putObject("annotations").put(VOLUME, volume.key().name());
+        metadata.putObject("annotations")
+                .put(VOLUME, volume.key().name())
+                .put(VolumePolicy.SNAPSHOTS, scheduleText())
+                .put(SnapshotView.ROUND, round);
         snapshot.putObject("spec").putObject("source").put("persistentVolumeClaimName", source);
         return new StorageStep.Create(
                 new ResourceKey(SnapshotView.RESOURCE, claim.key().namespace(), name), snapshot);
     }
 
-    /** One that has been ready is not unfinished while its node is missing. */
-    private boolean isUnfinished(SnapshotView snapshot) {
-        return !snapshot.isReady()
-                && !snapshot.object().view().path("status").has("creationTime")
-                && !snapshot.isLost(objects);
+    private Stream<SnapshotView> unfinished() {
+        return scheduled.stream().filter(snapshot -> snapshot.isUnfinished(objects));
     }
 
-    private static Instant deadline(SnapshotView snapshot, VolumePolicy.Schedule schedule) {
-        return snapshot.created().plus(schedule.every().compareTo(MIN_PATIENCE) > 0 ? schedule.every() : MIN_PATIENCE);
+    private static Instant deadline(SnapshotView snapshot, CopyUnit unit) {
+        return snapshot.created().plus(unit.interval().compareTo(MIN_PATIENCE) > 0 ? unit.interval() : MIN_PATIENCE);
     }
 
     private boolean canTake() {
         return hasApi()
-                && !VolumeContent.of(volume.view()).equals(VolumeContent.NEW)
                 && !VolumeHome.isClosed(volume.view())
                 && objects.nodeOf(volume)
                         .filter(node -> node.asNode().isWorking() && StorageObjects.makesCopies(node))
@@ -174,7 +287,8 @@ public final class ScheduleSteps {
     private boolean hasOperation() {
         return objects.list(Resources.VOLUME_OPERATIONS, claim.key().namespace()).stream()
                 .map(VolumeOperation::new)
-                .anyMatch(operation -> operation.claim().equals(claim.key())
+                .anyMatch(operation -> (operation.claim().equals(claim.key())
+                                || operation.volumes().contains(local.volumeName()))
                         && operation.type() == VolumeOperation.Type.REVERT
                         && !operation.isFinished());
     }

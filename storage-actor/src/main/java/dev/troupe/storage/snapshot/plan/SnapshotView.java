@@ -19,6 +19,20 @@ public record SnapshotView(StoredObject object) {
 
     static final String SCHEDULE = "schedule";
 
+    /** An annotation of the scheduled snapshots that are taken together, as {@code UNIT/TIME/SIZE}. */
+    static final String ROUND = "local.troupe.dev/round";
+
+    /** Empty for a snapshot that is taken alone. */
+    String round() {
+        String round = object.metadata().annotation(ROUND);
+        return createdBy().equals(SCHEDULE) && !claim().isEmpty() && round.matches(".+/[1-9]\\d{0,5}") ? round : "";
+    }
+
+    /** One that has been ready is not unfinished while its node is missing. */
+    boolean isUnfinished(StorageObjects objects) {
+        return !isReady() && !object.view().path("status").has("creationTime") && !isLost(objects);
+    }
+
     /** The claim of which it is taken; empty if it names an existing content. */
     String claim() {
         return text("/spec/source/persistentVolumeClaimName");

@@ -8,6 +8,7 @@ import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,9 @@ public interface StorageObjects {
 
     /** @param namespace empty for a resource without namespaces */
     List<StoredObject> list(String resource, String namespace);
+
+    /** What it reads does not count as read: a controller that asks it must watch pods itself. */
+    ClaimUsers users();
 
     /** An object without a namespace; none for an empty name. */
     default Optional<StoredObject> find(String resource, String name) {

@@ -27,9 +27,10 @@ public sealed interface StorageStep {
 
     record Delete(StoredObject object) implements StorageStep {}
 
+    /** @param value empty to remove the annotation */
     static Patch annotate(StoredObject object, String key, String value) {
         ObjectNode changes = Json.object();
-        changes.putObject("metadata").putObject("annotations").put(key, value);
+        changes.putObject("metadata").putObject("annotations").put(key, value.isEmpty() ? null : value);
         return new Patch(object, changes);
     }
 

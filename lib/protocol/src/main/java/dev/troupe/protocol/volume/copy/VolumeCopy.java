@@ -9,6 +9,8 @@ import dev.troupe.api.view.ObjectMetaView;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** A view of a VolumeCopy: the order to a node to have a copy of a local volume, and the node's report. */
@@ -136,6 +138,21 @@ public record VolumeCopy(JsonNode tree) {
     /** For how long the last copy has held the writes of a volume that cannot be copied in an instant; otherwise zero. */
     public Duration pause() {
         return Duration.ofMillis(tree.path("status").path("pauseMillis").asLong());
+    }
+
+    /** Tells the pause and its remedy, if the latest of a volume's copies has held its writes. */
+    public static Optional<String> pauseWarning(List<VolumeCopy> ofVolume) {
+        return ofVolume.stream()
+                .filter(copy -> !copy.isToBeDiscarded() && !copy.sourceVolume().isEmpty())
+                .filter(copy -> copy.contentTime().isPresent() || copy.pause().isPositive())
+                .max(Comparator.comparing(copy -> copy.contentTime().orElse(Instant.MAX)))
+                .filter(copy -> copy.pause().isPositive())
+                .map(copy -> "the last copy has held the volume's writes for "
+                        + copy.pause().toMillis() + " ms. "
+                        + (copy.form() == VolumeForm.DIRECTORY
+                                ? "To avoid that, move its data to a volume with a size limit"
+                                : "Restart its pods once to move it into the pool. If its claim or class has "
+                                        + VolumeHome.POOL + "=false, remove that first"));
     }
 
     public boolean isPooled() {

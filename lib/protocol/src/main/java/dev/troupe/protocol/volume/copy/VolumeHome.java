@@ -15,6 +15,9 @@ public final class VolumeHome {
     /** With the value {@code true}, the node puts the volume into its pool when a pod next mounts it. */
     public static final String POOL = "local.troupe.dev/pool";
 
+    /** The volume of a restored cluster may be lost. The value is the name of the VolumeOperation that would bring it back. */
+    public static final String IN_DOUBT = "local.troupe.dev/restore-if-lost";
+
     private VolumeHome() {}
 
     public static boolean isLocal(JsonNode volume) {

@@ -58,11 +58,25 @@ public record VolumePolicy(Map<String, String> ofClaim, Map<String, String> ofCl
         return "automatic".equals(ofClass.get(PROMOTE));
     }
 
-    /** Whether the volume is copied so often that its snapshots must be instant. */
-    public boolean wantsPool() {
+    /** @param isDefault if false, only volumes that are copied often want the pool without an annotation */
+    public boolean wantsPool(boolean isDefault) {
         return value(VolumeHome.POOL).isEmpty()
-                ? snapshots().isPresent() || standby().isPresent()
-                : value(VolumeHome.POOL).equals("true");
+                ? isDefault || snapshots().isPresent() || standby().isPresent()
+                : value(VolumeHome.POOL).equalsIgnoreCase("true");
+    }
+
+    /** What the class alone asks for. It stands in for a malformed annotation of a claim that has no copies yet. */
+    public VolumePolicy inherited() {
+        return new VolumePolicy(Map.of(), ofClass);
+    }
+
+    public boolean isStated(String key) {
+        return ofClaim.containsKey(key) || ofClass.containsKey(key);
+    }
+
+    /** Whether an annotation asks for copies, even in words that are not understood. */
+    public boolean asksFor(String key) {
+        return isStated(key) && !value(key).equals(OFF);
     }
 
     /** Whether an annotation has a value that is not understood. That is no order to delete copies. */
@@ -73,7 +87,7 @@ public record VolumePolicy(Map<String, String> ofClaim, Map<String, String> ofCl
             case BACKUP -> backup().isPresent();
             default -> true;
         };
-        return !isUnderstood && !value(key).isEmpty() && !value(key).equals(OFF);
+        return !isUnderstood && asksFor(key);
     }
 
     /** A sentence for each annotation that is not understood. */
@@ -92,7 +106,7 @@ public record VolumePolicy(Map<String, String> ofClaim, Map<String, String> ofCl
         return problems;
     }
 
-    private String value(String key) {
+    public String value(String key) {
         return ofClaim.getOrDefault(key, ofClass.getOrDefault(key, "")).strip();
     }
 

@@ -9,9 +9,13 @@ import dev.troupe.protocol.volume.PodClaims;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Which pods use local claims, and which claims they tie together. */
 public record ClaimUsers(ChangeFeed feed) {
+
+    /** An annotation of a PersistentVolume: the volumes that its last pods tied together, separated by commas. */
+    public static final String GROUP = "local.troupe.dev/group";
 
     /** The pods that use or want one of these claims, which are of one namespace. */
     public List<StoredObject> pods(List<LocalClaim> claims) {
@@ -45,11 +49,42 @@ public record ClaimUsers(ChangeFeed feed) {
         while (known < group.size()) {
             known = group.size();
             for (StoredObject pod : allPods(List.copyOf(group.values()))) {
-                if (!hasEnded(pod) || pod.header().terminating()) {
+                if (ties(pod)) {
                     LocalClaim.ofPod(feed, pod).forEach(claim -> group.putIfAbsent(claim.volumeName(), claim));
                 }
             }
         }
         return List.copyOf(group.values());
+    }
+
+    private static boolean ties(StoredObject pod) {
+        return !hasEnded(pod) || pod.header().terminating();
+    }
+
+    public boolean isUsed(LocalClaim claim) {
+        return allPods(List.of(claim)).stream().anyMatch(ClaimUsers::ties);
+    }
+
+    /** Like {@link #group}, but claims without pods stay together as their last pods had them. */
+    public List<LocalClaim> lastGroup(LocalClaim first) {
+        List<String> recorded = recordedGroup(first.volume());
+        if (recorded.isEmpty() || isUsed(first)) {
+            return group(first);
+        }
+        Stream<LocalClaim> others = recorded.stream()
+                .filter(name -> !name.equals(first.volumeName()))
+                .flatMap(name -> LocalClaim.ofVolume(feed, name).stream())
+                .filter(other -> other.claim()
+                        .key()
+                        .namespace()
+                        .equals(first.claim().key().namespace()))
+                .filter(other -> recordedGroup(other.volume()).equals(recorded) && !isUsed(other));
+        return Stream.concat(Stream.of(first), others).toList();
+    }
+
+    /** The names in {@link #GROUP}; none for a volume that stands alone. */
+    public static List<String> recordedGroup(StoredObject volume) {
+        List<String> names = List.of(volume.metadata().annotation(GROUP).split(",", -1));
+        return names.contains(volume.key().name()) ? names : List.of();
     }
 }

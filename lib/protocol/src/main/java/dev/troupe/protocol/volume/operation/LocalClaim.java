@@ -12,6 +12,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,9 +92,13 @@ public record LocalClaim(
     }
 
     public VolumePolicy policy() {
-        return new VolumePolicy(
-                claim.metadata().annotations(),
+        Map<String, String> ofClass = new HashMap<>(
                 storageClass == null ? Map.of() : storageClass.metadata().annotations());
+        if (claim.header().owners().stream()
+                .anyMatch(owner -> owner.controller() && owner.kind().equals("Pod"))) {
+            ofClass.remove(VolumePolicy.BACKUP); // the last backup of each ephemeral volume would stay for ever
+        }
+        return new VolumePolicy(claim.metadata().annotations(), ofClass);
     }
 
     /** A new VolumeCopy of the volume. */

@@ -1,0 +1,45 @@
+package dev.troupe.storage.backup;
+
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A bound volume.
+ *
+ * @param isPolicyKnown false if its class is missing or its annotation is malformed
+ * @param replacements its VolumeOperations of the types Restore and Promote
+ * @param copies all its VolumeCopies
+ */
+record BackupSubject(
+        LocalClaim local, boolean isPolicyKnown, List<VolumeOperation> replacements, List<VolumeCopy> copies) {
+
+    StoredObject volume() {
+        return local.volume();
+    }
+
+    String doubt() {
+        return volume().metadata().annotation(VolumeHome.IN_DOUBT);
+    }
+
+    /** The order of this controller that is in force. */
+    Optional<VolumeCopy> order(Purpose purpose) {
+        return BackupPlan.orders(copies, purpose).stream().findFirst();
+    }
+
+    Optional<VolumeOperation> replacement() {
+        return replacements.stream()
+                .filter(each -> !each.isFinished() || each.object().key().name().equals(doubt()))
+                .findFirst();
+    }
+
+    boolean isBeingRestored() {
+        return replacements.stream()
+                .anyMatch(each -> each.type() == VolumeOperation.Type.RESTORE && !each.isFinished());
+    }
+}
