@@ -134,7 +134,10 @@ public final class SingletonTable {
                 row(
                                 "volume-operations",
                                 PLANS,
-                                context -> VolumeOperationController.create(context, Relocation::obstacles))
+                                context -> VolumeOperationController.create(
+                                        context,
+                                        new Relocation(
+                                                SchedulerSettings.from(config).weights())::obstacles))
                         .since(ClusterFeature.VOLUME_COPIES),
                 row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
                 row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),

@@ -49,6 +49,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private static final Duration LOOK_OVER = Duration.ofSeconds(1);
 
     private final SchedulerSettings settings;
+    private final ChangeFeed feed;
     private final PodWriter writer;
     private final EventRecorder events;
     private final InstantSource clock;
@@ -108,6 +109,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private Scheduler(ActorContext<Command> actor, SchedulerSettings settings, Controller.Context context) {
         super(actor, Command.class);
         this.settings = settings;
+        this.feed = context.feed();
         this.events = context.events();
         this.clock = context.clock();
         this.writer = new PodWriter(settings.name(), context.objects(), events, clock);
@@ -150,6 +152,9 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
                 metrics.pending(queue);
             }
         }
+        if (synced) {
+            view.updateMoves(feed, command instanceof Command.LookOver);
+        }
         schedule();
     }
 
@@ -162,7 +167,9 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
             if (pod == null) {
                 return;
             }
+            view.moves().applyFor(pod, nodes);
             schedule(pod);
+            view.moves().withdraw(nodes);
         }
         continuing = true;
         getContext().getSelf().tell(new Command.Continue());
@@ -180,6 +187,12 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         String nominated = nominations.nodeOf(pod.uid());
         nominations.hideFor(pod);
         int place = pick(pod, nominated);
+        // A pod takes the room of a move only as a last resort, and if it could preempt the pods that will come.
+        if (place == SchedulingCycle.NONE
+                && pod.rank().preempts()
+                && view.moves().withdrawBelow(pod.priority(), nodes)) {
+            place = pick(pod, nominated);
+        }
         metrics.picked(attempt);
         if (search != null && !search.error().isEmpty()) {
             nominations.restore();

@@ -2,10 +2,13 @@ package dev.troupe.scheduler;
 
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
+import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.scheduler.plan.ClusterEvent;
 import dev.troupe.scheduler.plan.DisruptionBudgets;
+import dev.troupe.scheduler.plan.MoveReservations;
 import dev.troupe.scheduler.plan.NodeTable;
 import dev.troupe.scheduler.plan.Nominations;
 import dev.troupe.scheduler.plan.PodInfo;
@@ -25,6 +28,7 @@ final class SchedulerView {
     /** The resources to follow. */
     static final List<String> RESOURCES = Stream.of(
                     List.of(Resources.NAMESPACES, Resources.NODES, Resources.PODS, Resources.POD_DISRUPTION_BUDGETS),
+                    List.of(Resources.VOLUME_OPERATIONS),
                     VolumeTable.RESOURCES,
                     DeviceTable.RESOURCES)
             .flatMap(List::stream)
@@ -38,7 +42,9 @@ final class SchedulerView {
     private final NodeTable nodes = new NodeTable(scalarNames);
     private final Nominations nominations = new Nominations(nodes);
     private final DisruptionBudgets budgets = new DisruptionBudgets();
+    private final MoveReservations moves = new MoveReservations(scalarNames);
     private final SchedulingQueue queue;
+    private boolean areMovesStale;
 
     SchedulerView(SchedulerSettings settings, InstantSource clock) {
         this.settings = settings;
@@ -52,6 +58,22 @@ final class SchedulerView {
 
     Nominations nominations() {
         return nominations;
+    }
+
+    MoveReservations moves() {
+        return moves;
+    }
+
+    /** Updates the reservations if an operation or a pod with claims has changed, or if one of them may have expired. */
+    void updateMoves(ChangeFeed feed, boolean hasTimePassed) {
+        try {
+            if ((areMovesStale || (hasTimePassed && !moves.isEmpty())) && moves.update(feed, clock.instant())) {
+                queue.happened(EnumSet.of(ClusterEvent.POD_GONE), clock.instant());
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot update the reservations for volumes that move", e);
+        }
+        areMovesStale = false;
     }
 
     DisruptionBudgets budgets() {
@@ -70,6 +92,7 @@ final class SchedulerView {
                 case Resources.NAMESPACES -> namespaceChanged(change);
                 case Resources.POD_DISRUPTION_BUDGETS -> budgetChanged(change);
                 case Resources.PODS -> podChanged(change);
+                case Resources.VOLUME_OPERATIONS -> areMovesStale = true;
                 case Resources.DEVICE_CLASSES, Resources.RESOURCE_SLICES, Resources.RESOURCE_CLAIMS ->
                     deviceChanged(change);
                 default -> volumeChanged(change);
@@ -125,6 +148,7 @@ final class SchedulerView {
     }
 
     private void podChanged(Change change) {
+        areMovesStale |= !moves.isEmpty() && PodClaims.mayExist(change.object());
         String uid = change.object().header().uid();
         StoredObject previous = change.previous();
         if (previous != null && !previous.header().uid().equals(uid)) {

@@ -126,6 +126,15 @@ final class PlannedCluster implements AutoCloseable {
         cluster.settle();
     }
 
+    /** Applies a merge patch. */
+    void patch(ResourceKey key, String json) {
+        WriteOptions options = WriteOptions.internal(ADMIN, "kubectl-patch", cluster.now());
+        cluster.write(new WriteRequest.Patch(
+                        key, "", WriteRequest.PatchType.MERGE, json.getBytes(StandardCharsets.UTF_8), options))
+                .join();
+        cluster.settle();
+    }
+
     List<StoredObject> list(String resource) {
         return cluster.feed().list(FeedFilter.of(resource)).objects();
     }

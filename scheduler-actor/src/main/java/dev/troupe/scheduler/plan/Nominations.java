@@ -33,7 +33,7 @@ public final class Nominations {
     /** Reserves the pod's resources on a node, and releases those on another one. */
     public void put(PodInfo pod, String node) {
         remove(pod.uid());
-        Nomination nomination = new Nomination(pod, pod.reserved(), node);
+        Nomination nomination = new Nomination(pod, pod.reserved("reserved-"), node);
         byPod.put(pod.uid(), nomination);
         byPriority.computeIfAbsent(pod.priority(), missing -> new HashMap<>()).put(pod.uid(), nomination);
         nodes.putPod(nomination.reserved(), node);

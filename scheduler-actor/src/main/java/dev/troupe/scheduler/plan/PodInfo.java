@@ -111,10 +111,9 @@ public record PodInfo(
     }
 
     /** A copy with another uid, which reserves resources for this pod. */
-    PodInfo reserved() {
+    PodInfo reserved(String uidPrefix) {
         ObjectHeader header = object.header();
-        return with(new ObjectHeader(
-                "reserved-" + uid(), header.labels(), header.owners(), header.terminating(), header.nodeName()));
+        return with(new ObjectHeader(uidPrefix + uid(), header.labels(), header.owners(), false, header.nodeName()));
     }
 
     /** A copy as the scheduler would get it from the pod's controller. */

@@ -78,6 +78,28 @@ public final class SchedulingCycle {
                 .toList();
     }
 
+    /** The first of these nodes that has the highest sum of scores for the pods. */
+    String bestForAll(List<PodInfo> pods, NodeTable nodes, List<String> suitable) {
+        grow(nodes.size());
+        long[] sums = new long[suitable.size()];
+        for (int i = 0; i < sums.length; i++) {
+            fitting[i] = nodes.placeOf(suitable.get(i));
+        }
+        for (PodInfo pod : pods) {
+            score(pod, nodes, sums.length);
+            Arrays.setAll(sums, i -> sums[i] + totals[i]);
+        }
+        return suitable.get(IntStream.range(0, sums.length).reduce(0, (best, i) -> sums[i] > sums[best] ? i : best));
+    }
+
+    private void grow(int size) {
+        if (fitting.length < size) {
+            fitting = new int[size * 2];
+            marks = new long[size * 2];
+            totals = new long[size * 2];
+        }
+    }
+
     private void score(PodInfo pod, NodeTable nodes, int found) {
         Arrays.fill(totals, 0, found, 0);
         for (int i = 0; i < scores.size(); i++) {
@@ -105,11 +127,7 @@ public final class SchedulingCycle {
 
     private int filter(PodInfo pod, NodeTable nodes) {
         int size = nodes.size();
-        if (fitting.length < size) {
-            fitting = new int[size * 2];
-            marks = new long[size * 2];
-            totals = new long[size * 2];
-        }
+        grow(size);
         prepare(pod, nodes);
         int wanted = sample(size);
         int found = 0;

@@ -1,7 +1,6 @@
 package dev.troupe.storage.operation;
 
-import dev.troupe.api.Json;
-import dev.troupe.api.Resources;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.StorageClass;
@@ -10,6 +9,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.PlacementRequest;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The node that is to have some volumes, or copies of them.
@@ -35,12 +36,15 @@ record NodeChoice(String node, String obstacle) {
      * @param preferred taken if one of them is suitable
      */
     static NodeChoice of(Facts facts, List<LocalClaim> group, String only, List<String> preferred) {
+        return choose(facts, group, only, preferred, null);
+    }
+
+    private static NodeChoice choose(
+            Facts facts, List<LocalClaim> group, String only, List<String> preferred, @Nullable VolumeOperation move) {
         String home = facts.home(group.getFirst().volume());
         String seed =
                 group.stream().map(LocalClaim::volumeName).sorted().findFirst().orElseThrow();
-        List<StoredObject> pods = facts.pods(group).stream()
-                .filter(pod -> !pod.header().terminating())
-                .toList();
+        List<StoredObject> pods = new MovingPods(facts, facts.pods(group)).successors(move != null && move.isDrain());
         Map<String, String> obstacles = new TreeMap<>();
         List<String> able = new ArrayList<>();
         for (StoredObject node : facts.nodes()) {
@@ -50,24 +54,31 @@ record NodeChoice(String node, String obstacle) {
                         .ifPresentOrElse(why -> obstacles.put(name, why), () -> able.add(name));
             }
         }
+        able.sort(Comparator.comparing((String name) -> !preferred.contains(name))
+                .thenComparing(name -> VolumeOperation.name("", seed, name)));
         if (!able.isEmpty() && !pods.isEmpty()) {
-            obstacles.putAll(facts.placement().obstacles(facts.feed(), pods, able));
+            List<ResourceKey> claims =
+                    group.stream().map(claim -> claim.claim().key()).toList();
+            PlacementRequest request = new PlacementRequest(pods, claims, preferred, move, facts.now());
+            obstacles.putAll(facts.placement().obstacles(facts.feed(), request, able));
         }
         return able.stream()
                 .filter(name -> !obstacles.containsKey(name))
-                .min(Comparator.comparing((String name) -> !preferred.contains(name))
-                        .thenComparing(name -> VolumeOperation.name("", seed, name)))
+                .findFirst()
                 .map(name -> new NodeChoice(name, ""))
                 .orElseGet(() -> new NodeChoice("", explain(obstacles, only)));
     }
 
-    /** A node with a standby copy needs only the last changes. */
+    /** The scheduler's scores decide, but a node with a standby copy comes first, because it needs only the last changes. */
     static NodeChoice forMove(Facts facts, VolumeOperation operation, List<LocalClaim> group, String only) {
         List<String> prepared = group.stream()
                 .flatMap(claim -> facts.standbys(claim.volumeName()).stream())
                 .map(VolumeCopy::node)
                 .toList();
-        return of(facts, group, only, prepared);
+        Optional<String> tie =
+                operation.isDrain() ? new MovingPods(facts, facts.pods(group)).tieToNode() : Optional.empty();
+        return tie.map(why -> new NodeChoice("", why + ". To move the volume nevertheless, use troupe volume move"))
+                .orElseGet(() -> choose(facts, group, only, prepared, operation));
     }
 
     private static String explain(Map<String, String> obstacles, String only) {
@@ -105,10 +116,7 @@ record NodeChoice(String node, String obstacle) {
             }
         }
         return pods.stream()
-                .flatMap(pod -> LocalClaim.claimsOf(pod).stream())
-                .flatMap(key -> facts.feed().find(key).stream())
-                .map(claim -> Json.text(claim.view().path("spec"), "volumeName"))
-                .flatMap(volume -> facts.find(Resources.PERSISTENT_VOLUMES, volume).stream())
+                .flatMap(pod -> MovingPods.volumes(facts, pod))
                 .filter(volume -> !VolumeHome.isLocal(volume.view()))
                 .filter(volume ->
                         !Volume.of(volume).isUsableOn(name, node.header().labels()))

@@ -36,6 +36,11 @@ public final class VolumeView {
         return names;
     }
 
+    /** The source {@code hostPath}, as a PersistentVolume has it too; empty for volumes of other types. */
+    public ObjectNode copyHostPath() {
+        return ViewFields.copyObject(tree.path("hostPath"));
+    }
+
     public boolean isEphemeral() {
         return tree.has("ephemeral");
     }
