@@ -7,7 +7,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
-import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.DiskPressure;
 import dev.troupe.node.plan.eviction.EvictionRanking;
@@ -34,7 +33,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -52,6 +53,9 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     /** The same interval as a kubelet. */
     private static final Duration REGULARLY = Duration.ofMinutes(5);
 
+    /** A deletion that hangs must not let the disk run full. */
+    private static final Duration RECLAIM_TIMEOUT = Duration.ofMinutes(2);
+
     private final NodeAgent.Parts parts;
     private final Machine machine;
     private final StorageSettings settings;
@@ -62,7 +66,12 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
     private int failures;
-    private boolean wasShort;
+    private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(false);
+
+    /** Whether Troupe's own data has given way for this measurement, as far as it can. */
+    private boolean hasReclaimed;
+
+    private boolean awaitsReclaim;
 
     /** Messages of this actor. */
     sealed interface Command {}
@@ -71,6 +80,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     private record Seen(ImageFileSystem files, List<ImageFacts> images, List<ContainerSummary> containers)
             implements Command {}
+
+    private record Reclaimed(boolean hasHelped, @Nullable Throwable failure) implements Command {}
 
     private record NotSeen(Throwable why) implements Command {}
 
@@ -110,6 +121,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
             case Look look -> look();
             case Seen seen -> seen(seen);
             case NotSeen notSeen -> notSeen(Failures.text(notSeen.why()));
+            case Reclaimed reclaimed -> reclaimed(reclaimed);
             case Removed removed -> removed(removed);
         }
         return this;
@@ -147,8 +159,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                 new ArrayList<>(machine.thresholds().observeImages(space, now));
         boolean imagesShort = !shortages.isEmpty();
         shortages.addAll(machine.thresholds().observeNode(nodeSpace(), now));
-        if (waitsForKeptLogs(!shortages.isEmpty())) {
-            again();
+        if (!shortages.isEmpty() && !hasReclaimed && reclaiming.isDone()) {
+            reclaim();
             return;
         }
         if (collection == null) {
@@ -177,13 +189,26 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         again();
     }
 
-    /** Kept logs go before images and pods. Their archive deletes them within seconds, so one more look is enough. */
-    private boolean waitsForKeptLogs(boolean isShort) {
-        boolean waits = isShort
-                && !wasShort
-                && LogHandover.holdsLogs(parts.settings().paths().logs());
-        wasShort = isShort;
-        return waits;
+    /** Kept logs and expendable copies of volumes go before images and pods. */
+    private void reclaim() {
+        reclaiming = CompletableFuture.supplyAsync(parts.disk()::reclaim, parts.blocking());
+        getContext().pipeToSelf(reclaiming, (helped, failure) -> new Reclaimed(failure == null && helped, failure));
+        timers.startSingleTimer(
+                "reclaim", new Reclaimed(false, new TimeoutException("it takes too long")), RECLAIM_TIMEOUT);
+        awaitsReclaim = true;
+    }
+
+    private void reclaimed(Reclaimed result) {
+        if (result.failure() != null) {
+            getContext().getLog().warn("cannot free disk space: {}", Failures.text(result.failure()));
+        }
+        if (awaitsReclaim) {
+            awaitsReclaim = false;
+            timers.cancel("reclaim");
+            // If that has helped, more may be left to delete when a pod takes the space at once.
+            hasReclaimed = !result.hasHelped();
+            look();
+        }
     }
 
     private void begin(DiskSpace space, List<EvictionRanking.Shortage> shortages, Instant now) {
@@ -293,6 +318,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     }
 
     private void again() {
+        hasReclaimed = false;
         timers.startSingleTimer("look", new Look(), parts.settings().relistInterval());
     }
 

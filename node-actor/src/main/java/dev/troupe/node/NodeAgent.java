@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.node.NodeFacts;
@@ -111,6 +112,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
      * @param addresses the node's: those of the settings, and perhaps later one of the other family
      * @param lease exclusive pods run here only while it is valid
      * @param rotation delays the stop of a pod's containers until the pod gets no more traffic
+     * @param disk is asked to reclaim space before images are removed or pods are evicted
      * @param blocking runs tasks that block briefly, for instance on virtual threads
      * @param ready completed as soon as the Node object reports the node as ready by this JVM's own checks; its value
      *     is the revision of that object
@@ -127,6 +129,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             EventRecorder events,
             NodeLease lease,
             EndpointDrain rotation,
+            DiskBudget disk,
             InstantSource clock,
             Executor blocking,
             CompletableFuture<Long> ready) {}

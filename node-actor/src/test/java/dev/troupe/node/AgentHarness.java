@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.adapter.simulated.Behaviour;
 import dev.troupe.node.adapter.simulated.SimulatedRuntime;
 import dev.troupe.node.adapter.simulated.Timer;
@@ -49,6 +50,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -67,6 +69,11 @@ final class AgentHarness implements AutoCloseable {
     final FakeVolumes volumes = new FakeVolumes();
     final SimulatedRuntime runtime;
     final NodeAgentSettings settings;
+
+    /** The reserve of the real disk. A test stands in for writes and deletions by changing it. */
+    final AtomicLong reserveBytes = new AtomicLong();
+
+    final DiskBudget disk = new DiskBudget(Path.of("."), _ -> reserveBytes.get());
     final Faults runtimeFaults = new Faults();
     final Faults writeFaults = new Faults();
     final Faults subscriptions = new Faults();
@@ -140,6 +147,7 @@ final class AgentHarness implements AutoCloseable {
                 events,
                 NodeLease.FOREVER,
                 EndpointDrain.NONE,
+                disk,
                 clock,
                 blocking,
                 ready);

@@ -7,13 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.SystemPriorities;
 import dev.troupe.node.adapter.simulated.Behaviour;
-import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.testkit.PodBuilder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,16 +124,27 @@ class HousekeepingTest {
     }
 
     @Test
-    void givesKeptLogsOneLookToMakeRoom() throws Exception {
-        Files.createFile(Files.createDirectories(LogHandover.waiting(folder.resolve("logs")))
-                .resolve("u_c_0_1"));
+    void letsOwnDataGiveWayAndMeasuresAgain() throws Exception {
+        harness.disk.addReclaimer(
+                () -> harness.runtime.removeImage(name(9)).toCompletableFuture().join());
         pull(1, 9);
-
-        harness.clock.advance(LOOK);
-        harness.settle();
+        harness.passTimeUntil(
+                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
         assertThat(told("EvictionThresholdMet")).isFalse();
+        assertThat(hasDiskPressure()).isFalse();
+    }
 
+    @Test
+    void reclaimsAgainIfTheFreedSpaceIsTakenAtOnce() throws Exception {
+        List<Boolean> hadReported = new CopyOnWriteArrayList<>();
+        harness.reserveBytes.set(Long.MAX_VALUE);
+        harness.disk.addReclaimer(() -> {
+            hadReported.add(told("EvictionThresholdMet"));
+            harness.reserveBytes.set(0);
+        });
+        pull(1, 9);
         harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> told("EvictionThresholdMet"));
+        assertThat(hadReported).startsWith(false, false);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.troupe.registry;
 
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.registry.plan.Blob;
@@ -45,12 +46,13 @@ final class BlobStore {
     private final Path blobs;
     private final Path drafts;
     private final Path journalFile;
+    private final DiskBudget budget;
     private final FileStore disk;
     private final RegistrySettings settings;
     private final Map<String, Long> bytesByNamespace = new HashMap<>();
     private long bytes;
 
-    BlobStore(Path folder, RegistrySettings settings) throws IOException {
+    BlobStore(Path folder, DiskBudget budget, RegistrySettings settings) throws IOException {
         this.blobs = folder.resolve("blobs");
         this.drafts = folder.resolve("uploads");
         this.journalFile = folder.resolve("journal");
@@ -59,6 +61,7 @@ final class BlobStore {
         DurableFiles.createDirectories(blobs);
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         Files.createDirectories(drafts);
+        this.budget = budget.forFolder(folder, settings.minFreePercent());
         this.disk = Files.getFileStore(folder);
         for (Blob blob : all()) {
             count(blob.namespace(), FILE_BYTES + Files.size(file(blob)));
@@ -157,10 +160,10 @@ final class BlobStore {
         if (more > settings.maxBytes() - bytes) {
             throw full("all images", settings.maxBytes(), "max-size");
         }
-        long free = Math.max(MIN_FREE_BYTES, disk.getTotalSpace() / 100 * settings.minFreePercent());
+        long free = Math.max(MIN_FREE_BYTES, budget.reserveBytes());
         if (disk.getUsableSpace() - more < free) {
-            throw Refusal.denied(
-                    "the control node's disk must keep " + free / MIB + " MiB free (troupe.registry.min-free-percent)");
+            throw Refusal.denied("the control node's disk must keep " + free / MIB
+                    + " MiB free (its eviction thresholds, and troupe.registry.min-free-percent)");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.troupe.apiserver.RegistryApi;
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.backup.BlobArchive;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.pki.NodeIdentity;
@@ -77,6 +78,7 @@ public final class Registry implements RegistryApi {
      */
     public record Surroundings(
             Path folder,
+            DiskBudget disk,
             ChangeFeed feed,
             Kinds kinds,
             Supplier<List<URI>> peers,
@@ -89,7 +91,7 @@ public final class Registry implements RegistryApi {
     /** Blocks while it counts the files. */
     public Registry(RegistrySettings settings, Surroundings around, Authorizer authorizer, ObjectClient objects)
             throws IOException {
-        BlobStore store = new BlobStore(around.folder(), settings);
+        BlobStore store = new BlobStore(around.folder(), around.disk(), settings);
         BlobCopies replicas = new BlobCopies(store, around);
         Images images = new Images(around.feed(), objects, around.clock());
         this.feed = around.feed();

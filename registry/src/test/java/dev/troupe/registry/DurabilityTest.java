@@ -157,6 +157,10 @@ class DurabilityTest {
 
     @Test
     void writesNothingOnADiskThatIsTooFull() throws Exception {
+        try (var full = new RegistryUnderTest(api, folder, "min-free-percent = 1")) {
+            full.reservePercent = 100;
+            assertThat(full.add().upload(APP, "a").body()).contains("DENIED", "eviction thresholds");
+        }
         try (var full = new RegistryUnderTest(api, folder, "min-free-percent = 100")) {
             assertThat(full.add().upload(APP, "a").body()).contains("DENIED", "min-free-percent");
         }

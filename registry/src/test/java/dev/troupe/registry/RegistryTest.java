@@ -75,7 +75,7 @@ class RegistryTest {
                         10L << 30,
                         4L << 30,
                         2000,
-                        15,
+                        0,
                         Duration.ofDays(30),
                         10,
                         Duration.ofDays(1),

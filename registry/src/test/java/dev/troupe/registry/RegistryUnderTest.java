@@ -11,6 +11,7 @@ import dev.troupe.apiserver.ApiServer;
 import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.backup.BlobArchive;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.registry.plan.Blob;
 import dev.troupe.testkit.ManualClock;
@@ -52,6 +53,9 @@ final class RegistryUnderTest implements AutoCloseable {
     private final RegistrySettings settings;
     private final HttpClient http;
     Optional<BlobArchive> archive = Optional.empty();
+
+    /** The reserve of the nodes that are added from now on. */
+    int reservePercent;
 
     /** @param settings of {@code troupe.registry} */
     RegistryUnderTest(ServerFixture api, Path folder, String settings) throws Exception {
@@ -115,6 +119,7 @@ final class RegistryUnderTest implements AutoCloseable {
                     .toList();
             var around = new Registry.Surroundings(
                     files,
+                    DiskBudget.ofPercent(files, reservePercent),
                     api.cluster,
                     Kinds.builtIn(),
                     peers,

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.backup.BackupSettings;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.AgentAccess;
 import dev.troupe.node.NodeAgent;
@@ -14,6 +15,7 @@ import dev.troupe.node.NodeAgentSupervisor;
 import dev.troupe.node.PortCondition;
 import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.CriRuntime;
+import dev.troupe.node.adapter.CriSettings;
 import dev.troupe.node.adapter.simulated.SimulatedRuntime;
 import dev.troupe.node.archive.ArchiveSettings;
 import dev.troupe.node.archive.LogArchive;
@@ -22,6 +24,7 @@ import dev.troupe.node.chaos.CrashHold;
 import dev.troupe.node.chaos.NodeDamage;
 import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.peer.SharingSettings;
+import dev.troupe.node.plan.eviction.StorageSettings;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.PodAssignments;
 import dev.troupe.node.port.RuntimeStatus;
@@ -215,8 +218,9 @@ final class NodeRuntime {
         startNetworkServices(system, api, cluster, events, lease, clock);
         system.systemActorOf(statics.keeper(cluster, api, clock, blocking), "static-pods", Props.empty());
         ChangeFeed feed = statics.feed(cluster);
+        DiskBudget disk = diskBudget(node, config);
         if (!config.getBoolean(FORK)) {
-            logs.start(feed, clock);
+            logs.start(feed, clock, disk);
             system.getWhenTerminated().thenRunAsync(logs::close, blocking);
         }
         ObjectClient objects = statics.client(api, blocking);
@@ -250,6 +254,7 @@ final class NodeRuntime {
                         events,
                         lease,
                         rotation,
+                        disk,
                         clock,
                         blocking,
                         ready)),
@@ -262,6 +267,18 @@ final class NodeRuntime {
             return done;
         });
         return new NodeAgentHandle(system, agent, ready);
+    }
+
+    /**
+     * The thresholds for images apply to the disk that has them, and to every disk if the runtime is not Troupe's own. The size tells
+     * disks apart, because bind mounts and subvolumes of one disk look like different file systems.
+     */
+    static DiskBudget diskBudget(NodeConfig node, Config config) {
+        StorageSettings storage = StorageSettings.of(config.getConfig("troupe.node"));
+        boolean isExternal = CriSettings.from(config).isPresent();
+        Path images = node.data().resolve("containerd");
+        return new DiskBudget(
+                node.data(), size -> storage.reserveBytes(size, isExternal || size == DiskBudget.diskBytes(images)));
     }
 
     private List<String> addresses() {

@@ -78,6 +78,7 @@ final class RegistrySetup {
             try {
                 Registry.Surroundings around = new Registry.Surroundings(
                         node.data().resolve("registry"),
+                        NodeRuntime.diskBudget(node, config),
                         ports.feed(),
                         ports.kinds(),
                         peers,

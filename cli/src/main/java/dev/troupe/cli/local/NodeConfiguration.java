@@ -27,11 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class NodeConfiguration {
     /**
      * The nodes share a disk with everything else on this machine. It is often nearly full of other files, and images
-     * that were loaded manually cannot be pulled again.
+     * that were loaded manually cannot be pulled again. The disk's reserve follows from these thresholds, as on any node.
      */
     static final Map<String, Object> SHARED_DISK = Map.of(
-            "troupe.registry.min-free-percent",
-            5,
             "troupe.node.image-gc-high-threshold-percent",
             95,
             "troupe.node.image-gc-low-threshold-percent",

@@ -2,11 +2,8 @@ package dev.troupe.node.archive;
 
 import com.typesafe.config.Config;
 import dev.troupe.node.disk.DiskSpace;
-import dev.troupe.node.plan.eviction.DiskThresholds;
-import dev.troupe.node.plan.eviction.SoftEviction;
 import dev.troupe.node.plan.eviction.StorageSettings;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * How much of its logs a node keeps.
@@ -19,9 +16,6 @@ import java.util.List;
 public record ArchiveSettings(
         double percent, Duration retention, long rotatedBytes, int rotatedFiles, StorageSettings storage) {
     private static final double MAX_PERCENT = 50;
-
-    /** The part of the file system that stays free above the thresholds. */
-    private static final long MARGIN_DIVISOR = 50;
 
     public ArchiveSettings {
         if (!(percent >= 0 && percent <= MAX_PERCENT)) {
@@ -45,20 +39,9 @@ public record ArchiveSettings(
 
     /** How many more bytes may be used; negative for those that must be freed. Images often share the file system. */
     long room(DiskSpace disk) {
-        DiskThresholds hard = storage.thresholds();
-        long inodes = reserve(disk.inodes(), hard.nodeInodes(), hard.imageInodes(), "inodesFree");
-        return disk.inodes() > 0 && disk.freeInodes() < inodes
+        return disk.inodes() > 0 && disk.freeInodes() < storage.reserveInodes(disk.inodes())
                 ? -disk.bytes()
-                : disk.availableBytes() - reserve(disk.bytes(), hard.nodeBytes(), hard.imageBytes(), "available");
-    }
-
-    private long reserve(long all, DiskThresholds.Least node, DiskThresholds.Least images, String signal) {
-        long highest = Math.max(node.of(all), images.of(all));
-        for (String files : List.of("nodefs.", "imagefs.")) {
-            SoftEviction.Threshold soft = storage.soft().thresholds().get(files + signal);
-            highest = Math.max(highest, soft == null ? 0 : soft.least().of(all));
-        }
-        return highest + all / MARGIN_DIVISOR;
+                : disk.availableBytes() - storage.reserveBytes(disk.bytes(), true);
     }
 
     /** How much of the end of one file is kept. */

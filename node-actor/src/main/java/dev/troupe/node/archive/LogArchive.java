@@ -3,6 +3,7 @@ package dev.troupe.node.archive;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
 import dev.troupe.node.plan.config.PodPaths;
@@ -60,8 +61,8 @@ public final class LogArchive implements AutoCloseable {
         this.keeper = new Keeper(settings, files, this::refresh);
     }
 
-    /** Begins to work in the background. */
-    public void start(ChangeFeed feed, InstantSource clock) {
+    /** Begins to work in the background, and also whenever the budget reclaims space. */
+    public void start(ChangeFeed feed, InstantSource clock, DiskBudget budget) {
         Runnable work = () -> {
             try {
                 open(feed, clock);
@@ -71,6 +72,7 @@ public final class LogArchive implements AutoCloseable {
             }
         };
         var _ = thread.scheduleWithFixedDelay(work, 0, 1, TimeUnit.SECONDS);
+        budget.addReclaimer(() -> CompletableFuture.runAsync(work, thread).join());
     }
 
     /** Reads the directory and follows the node's pods, unless that was done. */

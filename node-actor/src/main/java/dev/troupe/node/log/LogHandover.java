@@ -97,17 +97,4 @@ public final class LogHandover {
             }
         }
     }
-
-    /** Whether the archive has logs that it could delete. Blocks briefly. */
-    public static boolean holdsLogs(Path logs) {
-        if (!Files.isDirectory(waiting(logs))) {
-            return false;
-        }
-        try (Stream<Path> files = Files.walk(archive(logs), 2)) {
-            return files.anyMatch(file ->
-                    file.toString().endsWith(COMPRESSED) || waiting(logs).equals(file.getParent()));
-        } catch (IOException | UncheckedIOException beingDeleted) {
-            return true;
-        }
-    }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
@@ -107,6 +108,7 @@ class ITAgentOnContainerd {
                 events,
                 NodeLease.FOREVER,
                 EndpointDrain.NONE,
+                DiskBudget.ofPercent(folder, 0),
                 InstantSource.system(),
                 Executors.newVirtualThreadPerTaskExecutor(),
                 new CompletableFuture<>())));

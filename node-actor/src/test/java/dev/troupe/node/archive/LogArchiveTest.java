@@ -297,11 +297,13 @@ final class LogArchiveTest {
             removed("a", line(1, "kept"));
             node.settle(ROOMY);
             removed("b", line(2, "waiting"));
-            assertThat(LogHandover.holdsLogs(node.paths.logs())).isTrue();
+            assertThat(node.compressed()).isNotEmpty();
+            assertThat(LogHandover.waiting(node.paths.logs())).isNotEmptyDirectory();
 
             node.archive.round(nearlyFull);
 
-            assertThat(LogHandover.holdsLogs(node.paths.logs())).isFalse();
+            assertThat(node.compressed()).isEmpty();
+            assertThat(LogHandover.waiting(node.paths.logs())).isEmptyDirectory();
             assertThat(node.find(WEB, "")).isNotEmpty().allMatch(notice -> notice.contains("were dropped"));
         }
     }

@@ -21,6 +21,12 @@ public record StorageSettings(
         Duration pressureTransition,
         SoftEviction soft) {
 
+    /** The share of a file system that stays free above the thresholds. */
+    private static final long MARGIN_PERCENT = 2;
+
+    /** Who has images removed even earlier wants few images, and does not want backups to stop on a half-empty disk. */
+    private static final long MAX_IMAGE_GC_FREE_PERCENT = 25;
+
     /** @param node the object {@code troupe.node} */
     public static StorageSettings of(Config node) {
         return new StorageSettings(
@@ -35,5 +41,28 @@ public record StorageSettings(
                 node.getInt("node-status-max-images"),
                 node.getDuration("eviction-pressure-transition-period"),
                 SoftEviction.of(node));
+    }
+
+    /** The bytes that Troupe's own data leaves free on a disk of this size, so that neither pods nor images have to go for it. */
+    public long reserveBytes(long size, boolean hasImages) {
+        long node = highest(EvictionSignal.NODE_BYTES, thresholds.nodeBytes(), size);
+        long image = highest(EvictionSignal.IMAGE_BYTES, thresholds.imageBytes(), size);
+        long collection = size / 100 * Math.min(100 - images.highPercent(), MAX_IMAGE_GC_FREE_PERCENT);
+        return Math.max(node, hasImages ? Math.max(image, collection) : 0) + size / 100 * MARGIN_PERCENT;
+    }
+
+    /** The inodes that Troupe's own data leaves free on a disk with so many of them. */
+    public long reserveInodes(long all) {
+        long node = highest(EvictionSignal.NODE_INODES, thresholds.nodeInodes(), all);
+        long image = highest(EvictionSignal.IMAGE_INODES, thresholds.imageInodes(), all);
+        return Math.max(node, image) + all / 100 * MARGIN_PERCENT;
+    }
+
+    /** Evictions that have begun go on until the minimum reclaim is free too. */
+    private long highest(EvictionSignal signal, DiskThresholds.Least hard, long all) {
+        SoftEviction.Threshold early = soft.thresholds().get(signal.setting());
+        DiskThresholds.Least reclaim = soft.minimumReclaim().get(signal.setting());
+        return Math.max(hard.of(all), early == null ? 0 : early.least().of(all))
+                + (reclaim == null ? 0 : reclaim.of(all));
     }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
@@ -85,6 +86,7 @@ final class FleetWorker {
                 new ObjectEventRecorder(control.objects(), CLOCK, name),
                 lease,
                 EndpointDrain.NONE,
+                DiskBudget.ofPercent(folder, 0),
                 CLOCK,
                 FILES,
                 ready);
