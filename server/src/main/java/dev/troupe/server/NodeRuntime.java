@@ -237,7 +237,7 @@ final class NodeRuntime {
                         imageVolumes,
                         claims,
                         devices,
-                        new VolumeCopySetup(config, runtime, endpoint.volumes(), archive),
+                        new VolumeCopySetup(config, runtime, endpoint.volumes(), archive, disk),
                         new Controller.Context(objects, feed, events, clock),
                         blocking);
         CompletableFuture<Long> ready = new CompletableFuture<>();

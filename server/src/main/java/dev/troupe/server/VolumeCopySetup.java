@@ -2,6 +2,7 @@ package dev.troupe.server;
 
 import com.typesafe.config.Config;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
@@ -29,13 +30,19 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Wires the copies of volumes into a node. */
 record VolumeCopySetup(
-        Config config, ContainerRuntime runtime, VolumeTraffic traffic, Optional<VolumeArchive> archive) {
+        Config config,
+        ContainerRuntime runtime,
+        VolumeTraffic traffic,
+        Optional<VolumeArchive> archive,
+        DiskBudget disk) {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration TIDYING = Duration.ofSeconds(15);
     private static final int MAX_OUTPUT_LENGTH = 200;
 
     CopyPool pool(Path state, Mounts mounts) {
-        return new CopyPool(new LocalVolumeFiles(state), mounts, config.getInt("troupe.volumes.min-free-percent"));
+        LocalVolumeFiles places = new LocalVolumeFiles(state);
+        return new CopyPool(
+                places, mounts, disk.forFolder(places.copies(), config.getInt("troupe.volumes.min-free-percent")));
     }
 
     void start(
@@ -59,6 +66,7 @@ record VolumeCopySetup(
                 api.feed(),
                 api.clock(),
                 threads));
+        disk.addReclaimer(copies::tidy);
         traffic.answerWith(copies.sender());
         api.feed()
                 .subscribe(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node), 0, _ -> threads.execute(copies::look));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
@@ -79,7 +80,7 @@ final class CopyingNodes implements AutoCloseable {
         Path state = folder.resolve(name);
         HostStorage host = LinuxStorage.create();
         LocalVolumeFiles places = new LocalVolumeFiles(state);
-        CopyPool pool = new CopyPool(places, host.mounts(), minFreePercent);
+        CopyPool pool = new CopyPool(places, host.mounts(), DiskBudget.ofPercent(places.copies(), minFreePercent));
         VolumeLookup lookup = new VolumeLookup(cluster, cluster, events, clock, Map::of);
         NodeVolumes volumes = Volumes.of(name, state, host, pool, new NoImageMounts(), CsiDrivers.NONE, lookup);
         VolumeExchange network = (peer, copy, request) -> sentBytes.get() > cutAfterBytes

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.volume.VolumeManager;
@@ -134,7 +135,8 @@ class ITCsiFailures {
         volumes = new NodeVolumes(
                 folder,
                 LinuxStorage.create(),
-                new CopyPool(new LocalVolumeFiles(folder), LinuxStorage.create().mounts(), 0),
+                new CopyPool(
+                        new LocalVolumeFiles(folder), LinuxStorage.create().mounts(), DiskBudget.ofPercent(folder, 0)),
                 new NoImageMounts(),
                 csi,
                 lookup,

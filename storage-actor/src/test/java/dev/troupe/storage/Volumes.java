@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.ImageMounts;
@@ -82,7 +83,7 @@ final class Volumes {
                 "n1",
                 state,
                 host,
-                new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0),
+                new CopyPool(new LocalVolumeFiles(state), host.mounts(), DiskBudget.ofPercent(state, 0)),
                 images,
                 drivers,
                 objects);

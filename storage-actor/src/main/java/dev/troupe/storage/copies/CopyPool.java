@@ -1,6 +1,7 @@
 package dev.troupe.storage.copies;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.LocalVolumeFiles;
@@ -8,7 +9,6 @@ import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.plan.ImageSize;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -25,18 +25,17 @@ public final class CopyPool {
     private final Path file;
     private final Path folder;
     private final Mounts mounts;
-    private final int minFreePercent;
+    private final DiskBudget budget;
 
     /** Each process tries once to replace a plain folder without copies, because xfsprogs may be installed by now. */
     private boolean isDecided;
 
-    /** @param minFreePercent what copies must leave of the disk */
-    public CopyPool(LocalVolumeFiles places, Mounts mounts, int minFreePercent) {
+    public CopyPool(LocalVolumeFiles places, Mounts mounts, DiskBudget budget) {
         this.root = places.copies();
         this.file = places.poolFile();
         this.folder = root.resolve("pool");
         this.mounts = mounts;
-        this.minFreePercent = minFreePercent;
+        this.budget = budget;
     }
 
     /** Whether the pool is a file system of its own. */
@@ -97,15 +96,10 @@ public final class CopyPool {
 
     /** @throws IOException if so many further bytes would take the disk's reserve */
     public void requireRoom(long bytes) throws IOException {
-        if (!hasRoom(bytes)) {
-            throw new IOException("the node's disk is too full: copies of volumes must leave " + minFreePercent
-                    + " % of it free" + (bytes >> 20 > 0 ? ", and this one needs " + (bytes >> 20) + " MiB" : ""));
-        }
+        budget.requireRoom(bytes);
     }
 
     boolean hasRoom(long bytes) throws IOException {
-        DurableFiles.createDirectories(root);
-        FileStore disk = Files.getFileStore(root);
-        return disk.getUsableSpace() - bytes >= disk.getTotalSpace() / 100 * minFreePercent;
+        return budget.hasRoom(bytes);
     }
 }

@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.measure.PairedMeasurement;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.LocalVolumeFiles;
@@ -45,7 +46,7 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         Path state = Files.createTempDirectory(Path.of("/var/tmp"), "troupe-bench");
         Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwxr-xr-x"));
         HostStorage host = LinuxStorage.create();
-        CopyPool pool = new CopyPool(new LocalVolumeFiles(state), host.mounts(), 0);
+        CopyPool pool = new CopyPool(new LocalVolumeFiles(state), host.mounts(), DiskBudget.ofPercent(state, 0));
         try (Database pooled = new Database(pool.open().resolve("image"), state.resolve("pooled"), host);
                 Database plain = new Database(state.resolve("image"), state.resolve("plain"), host)) {
             Path copy = pool.open().resolve("copy");
