@@ -261,11 +261,7 @@ final class NodeRuntime {
                 "node-agent",
                 Props.empty());
         startMeasuring(system, feed, clock);
-        ShutdownSocket.listenUnderSystemd(node.run(), () -> {
-            CompletableFuture<Void> done = new CompletableFuture<>();
-            agent.tell(new NodeAgentSupervisor.ShutDown(done));
-            return done;
-        });
+        listenForShutdown(agent);
         return new NodeAgentHandle(system, agent, ready);
     }
 
@@ -279,6 +275,14 @@ final class NodeRuntime {
         Path images = node.data().resolve("containerd");
         return new DiskBudget(
                 node.data(), size -> storage.reserveBytes(size, isExternal || size == DiskBudget.diskBytes(images)));
+    }
+
+    private void listenForShutdown(ActorRef<NodeAgentSupervisor.Command> agent) {
+        ShutdownSocket.listenUnderSystemd(node.run(), () -> {
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            agent.tell(new NodeAgentSupervisor.ShutDown(done));
+            return done;
+        });
     }
 
     private List<String> addresses() {
