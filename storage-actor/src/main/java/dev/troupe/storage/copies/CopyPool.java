@@ -1,14 +1,13 @@
 package dev.troupe.storage.copies;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.PoolFormat;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,16 +24,16 @@ public final class CopyPool {
     private final Path root;
     private final PoolFolder btrfs;
     private final PoolFolder xfs;
-    private final int minFreePercent;
+    private final DiskBudget budget;
 
     /** Each process tries once to get a better pool, because its programs may be installed by now. */
     private boolean hasTried;
 
-    public CopyPool(LocalVolumeFiles places, Mounts mounts, int minFreePercent) {
+    public CopyPool(LocalVolumeFiles places, Mounts mounts, DiskBudget budget) {
         this.root = places.copies();
         this.btrfs = new PoolFolder(PoolFormat.BTRFS, places.btrfsPoolFile(), places.btrfsPool(), mounts);
         this.xfs = new PoolFolder(PoolFormat.XFS, places.poolFile(), root.resolve("pool"), mounts);
-        this.minFreePercent = minFreePercent;
+        this.budget = budget;
     }
 
     /** The older one comes first. */
@@ -73,15 +72,14 @@ public final class CopyPool {
 
     /** @throws IOException if so many further bytes would take the disk's reserve */
     public void requireRoom(long bytes) throws IOException {
-        if (!hasRoom(bytes)) {
-            throw new IOException("the node's disk is too full: copies of volumes must leave " + minFreePercent
-                    + " % of it free" + (bytes >> 20 > 0 ? ", and this one needs " + (bytes >> 20) + " MiB" : ""));
-        }
+        budget.requireRoom(bytes);
     }
 
     boolean hasRoom(long bytes) throws IOException {
-        DurableFiles.createDirectories(root);
-        FileStore disk = Files.getFileStore(root);
-        return disk.getUsableSpace() - bytes >= disk.getTotalSpace() / 100 * minFreePercent;
+        return budget.hasRoom(bytes);
+    }
+
+    long spareBytes() throws IOException {
+        return budget.spareBytes();
     }
 }
