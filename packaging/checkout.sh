@@ -28,6 +28,7 @@ wireguard_programs='wg wireguard-tools wireguard-tools
 wireguard-go wireguard-go wireguard-go'
 recommended_programs='modprobe kmod kmod
 mkfs.ext4 e2fsprogs e2fsprogs
+mkfs.btrfs btrfs-progs btrfs-progs
 mkfs.xfs xfsprogs xfsprogs'
 image_programs='busybox busybox-static busybox'
 operations_programs="$image_programs
@@ -36,7 +37,6 @@ systemd-nspawn systemd-container systemd-container
 websocketd websocketd websocketd
 pg_ctlcluster postgresql postgresql-server
 openssl openssl openssl
-mkfs.btrfs btrfs-progs btrfs-progs
 rsync rsync rsync
 sshd openssh-server openssh-server
 restic restic restic"

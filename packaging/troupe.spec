@@ -7,7 +7,7 @@ License: %{licences}
 AutoReqProv: no
 Requires: bash, systemd, containerd, (crun or runc), containernetworking-plugins, nftables, conntrack-tools, iproute
 Requires: util-linux, kmod, procps-ng, catatonit, ca-certificates
-Recommends: crun, openssl, restic, wireguard-tools, xfsprogs, (container-selinux if selinux-policy)
+Recommends: btrfs-progs, crun, openssl, restic, wireguard-tools, xfsprogs, (container-selinux if selinux-policy)
 Suggests: bird
 
 # Prevents changes to the files, because the JVM's cache is valid only for unchanged files.

@@ -66,7 +66,7 @@ record VolumeCopySetup(
                 api.feed(),
                 api.clock(),
                 threads));
-        disk.addReclaimer(copies::tidy);
+        disk.addReclaimer(copies::reclaim);
         traffic.answerWith(copies.sender());
         api.feed()
                 .subscribe(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node), 0, _ -> threads.execute(copies::look));

@@ -1,13 +1,13 @@
 package dev.troupe.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.copies.plan.CopyPlan;
 import dev.troupe.storage.port.HostStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,12 +58,12 @@ public final class VolumeContents {
                         "the node has no content of the volume " + volume + ": no pod has used it yet, or it is lost"));
     }
 
-    /** What a volume has left behind must not pass for its present content. */
-    public void requireHome(String volume, String node) throws IOException {
-        JsonNode object = objects.volume(volume);
-        String holder = object == null ? "" : ObjectMetaView.of(object).annotation(VolumeHome.HOLDER);
-        if (!holder.isEmpty() && !holder.equals(node)) {
-            throw new IOException("the volume has moved to the node " + holder);
+    /** Reads the PersistentVolume of the copy's source, which is on this node. */
+    public void requireReadable(VolumeCopy copy) throws IOException {
+        Optional<String> refusal = Optional.ofNullable(objects.volume(copy.sourceVolume()))
+                .flatMap(volume -> CopyPlan.refusal(copy, volume));
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
         }
     }
 

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 
@@ -50,6 +51,9 @@ final class CopyingNodes implements AutoCloseable {
 
     Optional<VolumeArchive> archive = Optional.empty();
 
+    /** Runs the command of a pod, and returns why it has failed. */
+    UnaryOperator<String> shell = _ -> "";
+
     private final Path folder;
     private final VolumeForm form;
     private final Map<String, Machine> machines = new HashMap<>();
@@ -64,7 +68,11 @@ final class CopyingNodes implements AutoCloseable {
                 {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "%s"}}""".formatted(name)));
             restart(name, 0);
         }
-        Volumes.createBound(cluster, "data", """
+        addVolume("data", "pv", isPooled);
+    }
+
+    void addVolume(String claim, String volume, boolean isPooled) {
+        Volumes.createBound(cluster, claim, """
             {"apiVersion": "v1", "kind": "PersistentVolume",
              "metadata": {"name": "pv", "annotations": {"local.troupe.dev/pool": "%s"}},
              "spec": {"volumeMode": "%s", "persistentVolumeReclaimPolicy": "Delete", "capacity": {"storage": "64Mi"},
@@ -73,7 +81,8 @@ final class CopyingNodes implements AutoCloseable {
                {"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}]}}}}""".formatted(
                         isPooled,
                         form == VolumeForm.BLOCK ? "Block" : "Filesystem",
-                        form == VolumeForm.DIRECTORY ? "none" : "file-system"));
+                        form == VolumeForm.DIRECTORY ? "none" : "file-system")
+                .replace("\"pv\"", '"' + volume + '"'));
     }
 
     void restart(String name, int minFreePercent) {
@@ -89,7 +98,8 @@ final class CopyingNodes implements AutoCloseable {
                     sentBytes.addAndGet(answer.length);
                     return answer;
                 });
-        PodCommands commands = new PodCommands(name, cluster, (_, _, _, _) -> CompletableFuture.completedFuture(""));
+        PodCommands commands = new PodCommands(
+                name, cluster, (_, _, command, _) -> CompletableFuture.completedFuture(shell.apply(command.getLast())));
         NodeCopies.Parts parts = new NodeCopies.Parts(
                 name,
                 places,
@@ -111,11 +121,15 @@ final class CopyingNodes implements AutoCloseable {
     }
 
     Path mount(String node, String pod) {
+        return mount(node, pod, "data");
+    }
+
+    Path mount(String node, String pod, String claim) {
         String use = form == VolumeForm.BLOCK ? "volumeDevices" : "volumeMounts";
         Pod object = Json.as(Json.read("""
             {"metadata": {"name": "%1$s", "namespace": "default", "uid": "%1$s"}, "spec": {"nodeName": "%2$s",
              "containers": [{"name": "main", "%3$s": [{"name": "files"}]}],
-             "volumes": [{"name": "files", "persistentVolumeClaim": {"claimName": "data"}}]}}""".formatted(pod, node, use)), Pod.class);
+             "volumes": [{"name": "files", "persistentVolumeClaim": {"claimName": "%4$s"}}]}}""".formatted(pod, node, use, claim)), Pod.class);
         return Objects.requireNonNull(
                 on(node).volumes().mount(object).toCompletableFuture().join().get("files"));
     }

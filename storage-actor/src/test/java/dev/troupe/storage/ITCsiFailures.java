@@ -13,7 +13,6 @@ import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.csi.CsiDriver;
 import dev.troupe.protocol.volume.csi.CsiVolume;
-import dev.troupe.registry.plan.Refusal;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.storage.copies.CopyPool;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.volume.VolumeDeletion;
-import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -21,7 +20,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -245,6 +243,14 @@ class ITVolumeCopies {
         LinuxStorage.release(folder); // as a restart of the machine does
         nodes.restart("n1", 0);
         assertBegins(nodes.mount("n1", "c"), content);
+
+        nodes.unmount("n1", "c");
+        nodes.cluster.edit(
+                CopyingNodes.VOLUME,
+                tree -> tree.withObject("/metadata/annotations").put(VolumeHome.POOL, "false"));
+        assertBegins(nodes.mount("n1", "d"), content);
+        assertThat(folder.resolve("n1/volume-images/pv")).isRegularFile();
+        assertThat(folder.resolve("n1/volume-copies/btrfs/volumes")).isEmptyDirectory();
     }
 
     @Test
@@ -285,21 +291,10 @@ class ITVolumeCopies {
     @Test
     void aBackupIsTriedAgainWithTheSameCopyAndThenWaitsForItsInterval() throws IOException {
         nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
-        List<Instant> attempts = new ArrayList<>();
-        nodes.archive = Optional.of(new VolumeArchive() {
-            @Override
-            public void store(VolumeCopy copy, Path file, Instant time) throws IOException {
-                attempts.add(time);
-                if (attempts.size() == 1) {
-                    throw new IOException("the target is away");
-                }
-            }
-
-            @Override
-            public Instant fetch(VolumeCopy copy, Path file) {
-                throw new AssertionError();
-            }
-        });
+        ArchiveInFolder archive = new ArchiveInFolder(folder.resolve("target"));
+        archive.failures = 1;
+        List<Instant> attempts = archive.attempts;
+        nodes.archive = Optional.of(archive);
         nodes.restart("n2", 0);
         write(nodes.mount("n1", "a"), MEBIBYTE);
 
@@ -307,7 +302,7 @@ class ITVolumeCopies {
         assertThat(failed.message()).isEqualTo("the target is away");
         assertThat(failed.contentTime()).isEmpty();
         assertThat(nodes.attempt("backup").contentTime()).contains(attempts.getFirst());
-        assertThat(folder.resolve("n2/volume-arrivals")).isEmptyDirectory();
+        assertThat(folder.resolve("n2/volume-arrivals")).doesNotExist();
         nodes.restart("n2", 0);
         assertThat(nodes.attempt("backup").message()).isEmpty();
         assertThat(attempts).hasSize(2);

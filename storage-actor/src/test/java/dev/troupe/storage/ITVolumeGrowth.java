@@ -182,6 +182,27 @@ class ITVolumeGrowth {
     }
 
     @Test
+    void aCopyOfAFileWhoseGrowthWasNotFinishedGrowsAtItsMount() throws IOException {
+        createWithNote("8Mi");
+        unmount();
+        images.resize(image, 32 * MEBIBYTE);
+        request("32Mi");
+
+        Path volume = mount();
+        assertThat(volume.resolve("note")).hasContent("kept");
+        assertThat(Files.getFileStore(volume).getTotalSpace()).isGreaterThan(24 * MEBIBYTE);
+        remount("32Mi");
+        assertThat(attempts).isOne();
+    }
+
+    @Test
+    void aFileSystemThatLeavesOutAShortLastGroupDoesNotGrow() throws IOException {
+        createWithNote("1025Mi");
+        remount("1025Mi");
+        assertThat(attempts).isZero();
+    }
+
+    @Test
     void aVolumeGrowsThatAnEarlierReleaseHasLeftStuck() throws IOException {
         Path note = createWithNote("8Mi");
         fill(mount());

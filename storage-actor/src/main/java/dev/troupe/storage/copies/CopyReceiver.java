@@ -41,6 +41,8 @@ final class CopyReceiver {
     /** @param standby the standby copy whose version this is; empty for the copy's own */
     private record Base(long version, Optional<Path> file, String standby) {}
 
+    private static final Base NO_BASE = new Base(Wire.NO_BASE, Optional.empty(), "");
+
     private final NodeCopies.Parts node;
     private final CopyFiles files;
     private final InstantCopies snapshots;
@@ -105,7 +107,7 @@ final class CopyReceiver {
     List<Wire.Offer> backUp(List<VolumeCopy> unit, Progress progress) throws IOException {
         VolumeArchive archive = node.requireArchive();
         archive.prepare();
-        List<Base> bases = Collections.nCopies(unit.size(), new Base(Wire.NO_BASE, Optional.empty(), ""));
+        List<Base> bases = Collections.nCopies(unit.size(), NO_BASE);
         List<Wire.Offer> offers = new ArrayList<>();
         for (VolumeCopy copy : unit) {
             Wire.Offer offer = nextOffer(unit, bases, Long.MAX_VALUE, offers, progress);
@@ -113,6 +115,11 @@ final class CopyReceiver {
                     copy, new IncomingBlocks(line(copy, progress), offer, null), Instant.ofEpochMilli(offer.version()));
         }
         return offers;
+    }
+
+    /** @throws IOException unless the source could send the unit now */
+    void requireSource(List<VolumeCopy> unit, Progress progress) throws IOException {
+        nextOffer(unit, Collections.nCopies(unit.size(), NO_BASE), Long.MAX_VALUE, new ArrayList<>(), progress);
     }
 
     /** Returns the offer for the first copy. */
@@ -191,7 +198,7 @@ final class CopyReceiver {
                 .orElse(null);
         CopyFolder folder = other == null ? null : files.find(other.name()).orElse(null);
         if (other == null || folder == null) {
-            return new Base(Wire.NO_BASE, Optional.empty(), "");
+            return NO_BASE;
         }
         Optional<Long> version = folder.newest();
         Optional<Path> file =

@@ -94,7 +94,7 @@ record InstantCopies(
 
     private Job check(Target target) throws IOException {
         VolumeCopy copy = target.copy();
-        volumes.requireHome(copy.sourceVolume(), copy.sourceNode());
+        volumes.requireReadable(copy);
         Path content = volumes.require(copy.sourceVolume(), copy.form());
         Path draft = target.folder().draft();
         ImagePaths.delete(draft);
@@ -124,6 +124,7 @@ record InstantCopies(
     private Taken atOneInstant(List<Job> jobs, long newest) throws IOException {
         Map<Job, Path> inUse = new LinkedHashMap<>();
         for (Job job : jobs) {
+            volumes.requireReadable(job.copy());
             if (!volumes.require(job.copy().sourceVolume(), job.copy().form()).equals(job.content())) {
                 throw new IOException("the volume has just entered or left the pool");
             }

@@ -123,7 +123,9 @@ public final class NodeCopies {
 
     /** Deletes what transfers have left, and gives room back to a disk that is nearly full. Blocks. */
     public void tidy() {
-        tidying.lock();
+        if (!tidying.tryLock()) {
+            return;
+        }
         try {
             sender.tidy(false);
             pauses.tidy();
@@ -140,8 +142,36 @@ public final class NodeCopies {
         }
     }
 
-    public boolean isTidying() {
-        return tidying.isLocked();
+    /** Before pods are evicted, standby copies give way too, if their source proves that it has the volume. Blocks. */
+    public void reclaim() {
+        tidying.lock();
+        try {
+            tidy();
+            for (List<VolumeCopy> unit : CopyAgenda.units(node.orders())) {
+                if (CopyPlan.isRenewable(unit) && !hasRoom() && reserve(unit)) {
+                    giveUpStandby(unit);
+                }
+            }
+            hasRoom();
+        } catch (IOException e) {
+            LOG.warn("cannot free the space of copies of volumes: {}", Failures.text(e));
+        } finally {
+            tidying.unlock();
+        }
+    }
+
+    private void giveUpStandby(List<VolumeCopy> unit) {
+        try {
+            receiver.requireSource(unit, new CopyAttempt(node, files, receiver, unit));
+            giveUp(unit);
+        } catch (IOException | CompletionException e) {
+            LOG.warn(
+                    "the standby copy of {} stays on this full disk: {}",
+                    unit.getFirst().claim(),
+                    Failures.text(e));
+        } finally {
+            ended(unit, null);
+        }
     }
 
     /** What can be made again goes first: the versions for transfers, and drafts. Then scheduled snapshots go, the oldest first. */
@@ -159,15 +189,19 @@ public final class NodeCopies {
             if (!orders.removeAll(unit)) {
                 return;
             }
-            new CopyAttempt(node, files, receiver, unit).execute(CopyPlan.giveUp(unit));
-            unit.forEach(copy -> LOG.warn(
-                    "deleted the copy {} of the claim {}: the disk is nearly full", copy.name(), copy.claim()));
+            giveUp(unit);
         }
+    }
+
+    private void giveUp(List<VolumeCopy> unit) throws IOException {
+        new CopyAttempt(node, files, receiver, unit).execute(CopyPlan.giveUp(unit));
+        unit.forEach(copy ->
+                LOG.warn("deleted the copy {} of the claim {}: the disk is nearly full", copy.name(), copy.claim()));
     }
 
     private void deleteDraft(VolumeCopy copy) throws IOException {
         Optional<Path> draft = files.find(copy.name()).map(CopyFolder::draft).filter(Files::exists);
-        if (draft.isPresent() && reserve(copy)) {
+        if (draft.isPresent() && reserve(List.of(copy))) {
             try {
                 files.finishUnit();
                 ImagePaths.delete(draft.get());
@@ -177,8 +211,8 @@ public final class NodeCopies {
         }
     }
 
-    private synchronized boolean reserve(VolumeCopy copy) {
-        return agenda.reserve(List.of(copy));
+    private synchronized boolean reserve(List<VolumeCopy> unit) {
+        return agenda.reserve(unit);
     }
 
     /** A pool gives the space of deleted files back only slowly, unless it is asked. */

@@ -92,7 +92,9 @@ final class Standby {
         return VolumeOperation.in(facts.feed(), claim.claim().key().namespace()).stream()
                 .filter(each -> each.volumes().contains(claim.volumeName()))
                 .filter(each -> each.type() == Type.RESTORE
-                        ? each.status("undoSnapshotName").isEmpty()
+                        ? facts.feed()
+                                .find(new OperationCopies(facts, each).undoSnapshot(claim.volumeName()))
+                                .isEmpty()
                         : each.type() == Type.PROMOTE && !each.target().equals(copy.node()))
                 .filter(each -> each.phase() == Phase.SUCCEEDED
                         || (each.phase() == Phase.SWITCHING && each.target().equals(home)))

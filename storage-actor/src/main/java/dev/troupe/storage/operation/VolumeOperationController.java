@@ -17,6 +17,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.Words;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
@@ -161,9 +162,15 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
         }
     }
 
-    private static void wakeVolume(String name, Consumer<ResourceKey> queue) {
+    private void wakeVolume(String name, Consumer<ResourceKey> queue) {
         if (!name.isEmpty()) {
-            queue.accept(ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, name));
+            ResourceKey key = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, name);
+            queue.accept(key);
+            context.feed()
+                    .find(key)
+                    .map(ClaimUsers::recordedGroup)
+                    .orElse(List.of())
+                    .forEach(other -> queue.accept(ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, other)));
         }
     }
 

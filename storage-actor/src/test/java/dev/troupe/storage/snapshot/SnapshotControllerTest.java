@@ -13,6 +13,7 @@ import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.storage.snapshot.plan.ContentView;
 import dev.troupe.storage.snapshot.plan.CopySteps;
 import dev.troupe.storage.snapshot.plan.SnapshotView;
@@ -177,6 +178,11 @@ class SnapshotControllerTest {
         for (int earlyReads = 0; earlyReads <= 3; earlyReads++) {
             AtomicInteger left = new AtomicInteger(earlyReads);
             StorageObjects objects = new StorageObjects() {
+                @Override
+                public ClaimUsers users() {
+                    return new ClaimUsers(cluster.objects);
+                }
+
                 @Override
                 public Optional<StoredObject> find(ResourceKey key) {
                     return left.getAndDecrement() > 0

@@ -6,6 +6,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.storage.copies.Blocks;
 import dev.troupe.storage.copies.CopyPool;
@@ -47,19 +48,22 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwxr-xr-x"));
         HostStorage host = LinuxStorage.create();
         CopyPool pool = new CopyPool(new LocalVolumeFiles(state), host.mounts(), DiskBudget.ofPercent(state, 0));
-        try (Database pooled = new Database(pool.open().resolve("image"), state.resolve("pooled"), host);
+        Path image = ImagePaths.prepare(ImagePaths.in(pool.best().open(), "volume"));
+        try (Database pooled = new Database(image, state.resolve("pooled"), host);
                 Database plain = new Database(state.resolve("image"), state.resolve("plain"), host)) {
-            Path copy = pool.open().resolve("copy");
+            PairedMeasurement alone =
+                    PairedMeasurement.inTurns(rounds, pooled::transactionsPerSecond, plain::transactionsPerSecond);
+            System.out.println("volume-pool pgbenchWithoutSnapshot " + alone.line("tps"));
             PairedMeasurement rates = PairedMeasurement.inTurns(
                     rounds,
                     () -> {
-                        pooled.reflink(); // as for a standby copy, so that writes must unshare their blocks
+                        pooled.snapshot(); // as for a standby copy, so that writes must unshare their blocks
                         return pooled.transactionsPerSecond();
                     },
                     plain::transactionsPerSecond);
             System.out.println("volume-pool pgbench " + rates.line("tps"));
-            PairedMeasurement holds =
-                    PairedMeasurement.inTurns(rounds, () -> pooled.reflink(), () -> plain.freezeAndCompare(copy, pool));
+            PairedMeasurement holds = PairedMeasurement.inTurns(
+                    rounds, pooled::snapshot, () -> plain.freezeAndCompare(ImagePaths.sibling(image, "copy"), pool));
             System.out.println("volume-pool snapshotHoldsWrites " + holds.line("ms"));
         } finally {
             LinuxStorage.release(state);
@@ -103,12 +107,12 @@ final class VolumePoolBenchmark implements Callable<Integer> {
         }
 
         /** Milliseconds, with the start of the program. */
-        double reflink() throws IOException {
-            Path snapshot = image.resolveSibling("snapshot-" + snapshots++);
+        double snapshot() throws IOException {
+            Path snapshot = ImagePaths.sibling(image, "snapshot-" + snapshots++);
             CopyPrograms.flush(Path.of(folder));
             long start = System.nanoTime();
-            if (!CopyPrograms.reflink(image, snapshot)) {
-                throw new IOException("the pool has no reflinks; install xfsprogs");
+            if (!ImagePaths.share(image, snapshot)) {
+                throw new IOException("the pool has no reflinks; install btrfs-progs");
             }
             return (System.nanoTime() - start) / 1e6;
         }

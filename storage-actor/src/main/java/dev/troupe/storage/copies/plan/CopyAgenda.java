@@ -22,7 +22,7 @@ public final class CopyAgenda {
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    /** So often the last transfer of a move is repeated at once, because pods wait for it. */
+    /** So often an installation is repeated at once, because pods wait for it. */
     private static final int URGENT_ATTEMPTS = 100;
 
     /** Snapshots and deletions do not wait behind long transfers, and an installation waits for nothing. */
@@ -111,7 +111,9 @@ public final class CopyAgenda {
     public void failed(List<VolumeCopy> unit, Instant now) {
         running.remove(specs(unit).keySet());
         known.computeIfPresent(specs(unit), (_, last) -> {
-            boolean isUrgent = unit.getFirst().install() == Install.LATEST && last.failures() < URGENT_ATTEMPTS;
+            boolean isUrgent = unit.getFirst().install() != Install.NOT_YET
+                    && unit.getFirst().purpose() != Purpose.NEW
+                    && last.failures() < URGENT_ATTEMPTS;
             long seconds = isUrgent ? 0 : Math.min(1L << Math.min(last.failures(), 6), MAX_PAUSE.toSeconds());
             return new Known(now.plusSeconds(seconds), last.failures() + 1);
         });

@@ -1,13 +1,16 @@
 package dev.troupe.storage.copies.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Install;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.storage.copies.plan.CopyAction.BackUp;
 import dev.troupe.storage.copies.plan.CopyAction.DeleteFiles;
@@ -70,6 +73,21 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 yieldsToMove(copies, orders) ? done().again(now.plus(LOOK)) : fromSource(copies, targetSince, now));
     }
 
+    /**
+     * Why the source must not copy its volume for this order. What a volume has left behind must not pass for its present content. And
+     * content that is being replaced must not overwrite a standby copy, or become the latest backup.
+     */
+    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume) {
+        String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
+        if (!holder.isEmpty() && !holder.equals(copy.sourceNode())) {
+            return Optional.of("the volume has moved to the node " + holder);
+        }
+        boolean isReplaced =
+                VolumeHome.isClosed(volume) || VolumeContent.of(volume).equals(VolumeContent.NEW);
+        return Optional.of("the volume is being moved or replaced")
+                .filter(_ -> isReplaced && (copy.follows() || copy.isExpendable()));
+    }
+
     /** A move continues from the standby copies on its target, so these must not fetch the same data beside it. */
     public static boolean yieldsToMove(List<VolumeCopy> unit, List<VolumeCopy> orders) {
         return orders.stream()
@@ -90,6 +108,12 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 .stream()
                 .min(Comparator.comparing(unit -> unit.getFirst().contentTime().orElse(Instant.MIN)))
                 .orElse(List.of());
+    }
+
+    /** Whether these are standby copies that their source could fill again. */
+    public static boolean isRenewable(List<VolumeCopy> unit) {
+        return unit.stream()
+                .allMatch(copy -> copy.purpose() == Purpose.STANDBY && follows(copy) && copy.phase() == Phase.READY);
     }
 
     public static CopyPlan giveUp(List<VolumeCopy> unit) {

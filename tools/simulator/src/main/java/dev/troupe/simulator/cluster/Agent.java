@@ -1,5 +1,6 @@
 package dev.troupe.simulator.cluster;
 
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.NodeAgent;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.NodeAgentSupervisor;
@@ -45,6 +46,7 @@ final class Agent implements NodeLease {
                 events,
                 this,
                 EndpointDrain.NONE,
+                DiskBudget.ofPercent(settings.paths().state(), 0),
                 world,
                 task -> world.system().executionContext().execute(() -> {
                     if (!ended) {
