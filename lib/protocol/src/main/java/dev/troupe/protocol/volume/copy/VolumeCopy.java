@@ -149,10 +149,8 @@ public record VolumeCopy(JsonNode tree) {
                 .filter(copy -> copy.pause().isPositive())
                 .map(copy -> "the last copy has held the volume's writes for "
                         + copy.pause().toMillis() + " ms. "
-                        + (copy.form() == VolumeForm.DIRECTORY
-                                ? "To avoid that, move its data to a volume with a size limit"
-                                : "Restart its pods once to move it into the pool. If its claim or class has "
-                                        + VolumeHome.POOL + "=false, remove that first"));
+                        + "Restart its pods once to move it into the pool, for which its node needs btrfs-progs and room for a copy."
+                        + " If its claim or class has " + VolumeHome.POOL + "=false, remove that first");
     }
 
     public boolean isPooled() {
