@@ -16,6 +16,7 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The VolumeCopies of an operation that has started. */
 record OperationCopies(Facts facts, VolumeOperation operation) {
@@ -42,6 +43,21 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                 .path(index - 1)
                 .asText()
                 .split("/", -1));
+    }
+
+    /** Whether the snapshot that a Revert reads for a volume is lost or deleted. */
+    boolean isSnapshotGone(String volume) {
+        return facts.find(Resources.VOLUME_COPIES, origin(volume).getLast())
+                .filter(copy -> view(copy).phase() != VolumeCopy.Phase.LOST)
+                .isEmpty();
+    }
+
+    /** The incoming copies whose first transfer has failed. */
+    Stream<VolumeCopy> failing() {
+        return incoming().stream()
+                .filter(copy -> copy.phase() != VolumeCopy.Phase.READY
+                        && !copy.message().isEmpty())
+                .filter(_ -> operation.phase() == VolumeOperation.Phase.COPYING);
     }
 
     private String name(String prefix, String volume) {

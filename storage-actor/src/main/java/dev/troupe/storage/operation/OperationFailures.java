@@ -33,7 +33,18 @@ final class OperationFailures {
     }
 
     Optional<String> first() {
-        return cancellation().or(this::nodeFailure).or(this::copyFailure);
+        return cancellation().or(this::nodeFailure).or(this::copyFailure).or(this::sourceFailure);
+    }
+
+    /** Waiting would not bring the content back, and would hold up the operation that can. */
+    private Optional<String> sourceFailure() {
+        return copies.failing()
+                .filter(copy -> isMove
+                        ? copies.formerPhase(copy.volume()) == VolumeCopy.Phase.LOST
+                        : operation.type() == Type.REVERT && copies.isSnapshotGone(copy.volume()))
+                .findFirst()
+                .map(copy -> "the node " + copy.sourceNode() + " no longer has the " + (isMove ? "volume" : "snapshot")
+                        + " of " + copy.claim());
     }
 
     private Optional<String> cancellation() {

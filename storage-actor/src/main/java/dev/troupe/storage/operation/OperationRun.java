@@ -77,7 +77,8 @@ final class OperationRun {
 
     private NextStep copying() {
         Optional<NextStep> preparation = switch (operation.type()) {
-            case MOVE, REVERT -> Optional.empty();
+            case MOVE -> askSourceAfterFailure();
+            case REVERT -> Optional.empty();
             case PROMOTE -> askSource();
             case RESTORE -> askSource().or(this::fetch);
         };
@@ -108,6 +109,14 @@ final class OperationRun {
                 .or(() -> pods.irreplaceable().map(this::awaitDeletion))
                 .or(() -> operation.isDrain() ? pods.hold() : close())
                 .orElse(stopping);
+    }
+
+    private Optional<NextStep> askSourceAfterFailure() {
+        return claims.stream()
+                .filter(claim -> copies.failing().findAny().isPresent()
+                        && copies.former(claim.volumeName()).isEmpty())
+                .findFirst()
+                .map(copies::createFormer);
     }
 
     private Optional<NextStep> askSource() {

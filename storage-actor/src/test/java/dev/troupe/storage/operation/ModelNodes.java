@@ -71,6 +71,9 @@ final class ModelNodes {
         Phase phase = next(copy);
         objects.edit(object.key(), tree -> {
             ObjectNode status = Json.child(tree, "status").put("phase", Words.of(phase));
+            if (phase == Phase.COPYING && !away.contains(copy.sourceNode())) {
+                status.put("message", "the source lacks the content");
+            }
             boolean isFresh = phase == Phase.READY && copy.purpose() == Purpose.STANDBY && source(copy) != null;
             if (isFresh || (phase == Phase.READY && !copy.sourceBackup().isEmpty())) {
                 status.put("contentTime", clock.instant().toString());

@@ -61,6 +61,18 @@ class OperationUnitTest {
     }
 
     @Test
+    void anOperationWhoseSourceIsLostFailsAtOnce() {
+        cluster.nodes.files.remove("n1/early-log");
+        ResourceKey revert = revert();
+        cluster.settle();
+        assertThat(cluster.operation(revert).message()).isEqualTo("the node n1 no longer has the snapshot of shop/log");
+        cluster.nodes.files.remove("n1/log");
+        assertThat(cluster.run(Type.MOVE).message()).isEqualTo("the node n1 no longer has the volume of shop/log");
+        assertThat(cluster.copies()).isEmpty();
+        cluster.assertRunsOn("n1", "first", "data");
+    }
+
+    @Test
     void thePodRunsUntilBothArePreparedAndBothAreSaved() {
         cluster.addVolume("unrelated");
         cluster.nodes.stalled.add("log");
