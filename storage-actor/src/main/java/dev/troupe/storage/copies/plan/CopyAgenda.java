@@ -22,6 +22,8 @@ public final class CopyAgenda {
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
+    private static final Duration RECHECK = Duration.ofSeconds(10);
+
     /** So often an installation is repeated at once, because pods wait for it. */
     private static final int URGENT_ATTEMPTS = 100;
 
@@ -52,13 +54,17 @@ public final class CopyAgenda {
         }
     }
 
-    /** @param failures how many attempts in a row have failed */
-    private record Known(Instant due, int failures) {}
+    /**
+     * @param failures how many attempts in a row have failed
+     * @param orders as they were before the last attempt
+     */
+    private record Known(Instant due, int failures, List<VolumeCopy> orders) {}
 
     /** By the specs of a unit's members, so that a change makes it due. */
     private final Map<Map<String, JsonNode>, Known> known = new HashMap<>();
 
     private final Map<Set<String>, Lane> running = new HashMap<>();
+    private Instant lastLook = Instant.MIN;
 
     /** An order that is discarded or installed leaves its unit, which then waits. */
     public static List<List<VolumeCopy>> units(List<VolumeCopy> orders) {
@@ -81,8 +87,11 @@ public final class CopyAgenda {
     public List<List<VolumeCopy>> begin(List<VolumeCopy> orders, Instant now) {
         List<List<VolumeCopy>> units = units(orders);
         known.keySet().retainAll(units.stream().map(CopyAgenda::specs).collect(Collectors.toSet()));
-        Function<List<VolumeCopy>, Instant> due = unit ->
-                known.computeIfAbsent(specs(unit), _ -> new Known(now, 0)).due();
+        if (now.isBefore(lastLook)) {
+            known.clear(); // the clock was set back
+        }
+        lastLook = now;
+        Function<List<VolumeCopy>, Instant> due = unit -> due(unit, now);
         List<List<VolumeCopy>> begun = new ArrayList<>();
         for (List<VolumeCopy> unit : units.stream()
                 .filter(each -> !due.apply(each).isAfter(now))
@@ -96,6 +105,18 @@ public final class CopyAgenda {
         return begun;
     }
 
+    /** A restoration of the cluster can take a report back, so finished orders are checked after each change of their status. */
+    private Instant due(List<VolumeCopy> unit, Instant now) {
+        return known.merge(
+                        specs(unit),
+                        new Known(now, 0, unit),
+                        (last, _) ->
+                                last.due().equals(Instant.MAX) && !last.orders().equals(unit)
+                                        ? new Known(now.plus(RECHECK), 0, unit)
+                                        : last)
+                .due();
+    }
+
     /** Begins an attempt out of turn, unless one of the orders is in another. */
     public boolean reserve(List<VolumeCopy> unit) {
         Set<String> names = specs(unit).keySet();
@@ -105,7 +126,7 @@ public final class CopyAgenda {
 
     public void succeeded(List<VolumeCopy> unit, Instant due) {
         running.remove(specs(unit).keySet());
-        known.replace(specs(unit), new Known(due, 0));
+        known.replace(specs(unit), new Known(due, 0, unit));
     }
 
     public void failed(List<VolumeCopy> unit, Instant now) {
@@ -115,7 +136,7 @@ public final class CopyAgenda {
                     && unit.getFirst().purpose() != Purpose.NEW
                     && last.failures() < URGENT_ATTEMPTS;
             long seconds = isUrgent ? 0 : Math.min(1L << Math.min(last.failures(), 6), MAX_PAUSE.toSeconds());
-            return new Known(now.plusSeconds(seconds), last.failures() + 1);
+            return new Known(now.plusSeconds(seconds), last.failures() + 1, unit);
         });
     }
 }

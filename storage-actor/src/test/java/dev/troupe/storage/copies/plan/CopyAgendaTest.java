@@ -1,0 +1,36 @@
+package dev.troupe.storage.copies.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeForm;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CopyAgendaTest {
+    private static final Instant NOW = Instant.EPOCH;
+    private final CopyAgenda agenda = new CopyAgenda();
+
+    private static List<VolumeCopy> orders(String phase) {
+        ObjectNode order =
+                VolumeCopy.draft("a", VolumeCopy.Purpose.SNAPSHOT, "n1", "data", "shop/data", VolumeForm.BLOCK);
+        order.putObject("status").put("phase", phase);
+        return List.of(new VolumeCopy(order));
+    }
+
+    @Test
+    void repeatsAFinishedOrderOnlyIfItsStatusChanges() {
+        agenda.succeeded(agenda.begin(orders("Ready"), NOW).getFirst(), Instant.MAX);
+        assertThat(agenda.begin(orders("Ready"), NOW)).isEmpty();
+        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(60))).isEmpty();
+        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(70))).hasSize(1);
+    }
+
+    @Test
+    void aClockThatIsSetBackDelaysNothing() {
+        agenda.failed(agenda.begin(orders("Copying"), NOW).getFirst(), NOW);
+        assertThat(agenda.begin(orders("Copying"), NOW.minusSeconds(600))).hasSize(1);
+    }
+}
