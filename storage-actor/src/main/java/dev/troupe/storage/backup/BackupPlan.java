@@ -126,8 +126,14 @@ record BackupPlan(
         if (needsMark(bound)) {
             return Optional.of(mark(bound, name("restore", bound)));
         }
-        if (interval(bound).isEmpty()) {
+        // A backup of a part of the unit would become the latest, and match no backup of the rest.
+        if (interval(bound).isEmpty()
+                || group.stream()
+                        .anyMatch(other -> isSuspended(other) && home(other).equals(home(bound)))) {
             return discardAll();
+        }
+        if (group.stream().anyMatch(other -> other.local().isClosed())) {
+            return Optional.empty();
         }
         List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
         return CopyUnit.of(
@@ -151,9 +157,13 @@ record BackupPlan(
                 .findFirst();
     }
 
+    private boolean isSuspended(BackupSubject of) {
+        return !of.doubt().isEmpty() || needsMark(of) || of.isBeingRestored();
+    }
+
     /** Empty if the volume is to have no order. */
     private Optional<Duration> interval(BackupSubject of) {
-        if (!of.doubt().isEmpty() || needsMark(of) || of.isBeingRestored()) {
+        if (isSuspended(of)) {
             return Optional.empty();
         }
         VolumePolicy policy = of.local().policy();

@@ -16,6 +16,7 @@ import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.ClaimUsers;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
@@ -321,6 +322,16 @@ class VolumeBackupControllerTest {
         awaitWaiting("all volumes of its pods");
         standbyOfLost("pv2");
         awaitOperations("Promote", "Promote");
+    }
+
+    @Test
+    void noVolumeIsBackedUpAloneWhileAnotherOfItsPodIsRestored() {
+        secondVolume();
+        start();
+        await().until(() -> live().size() == 2);
+        cluster.put(VolumeOperation.draft(
+                new ResourceKey(Resources.VOLUME_OPERATIONS, "default", "a"), VolumeOperation.Type.RESTORE, "db"));
+        awaitLive();
     }
 
     @Test
