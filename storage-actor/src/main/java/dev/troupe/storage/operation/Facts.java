@@ -112,7 +112,7 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
     }
 
     List<LocalClaim> group(LocalClaim first) {
-        return new ClaimUsers(feed).group(first);
+        return new ClaimUsers(feed).lastGroup(first);
     }
 
     /** Whether each node that could run this controller can replace several volumes in one operation. */

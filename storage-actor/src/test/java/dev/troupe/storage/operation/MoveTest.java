@@ -10,6 +10,7 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
+import dev.troupe.protocol.volume.operation.ClaimUsers;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
@@ -65,6 +66,16 @@ class MoveTest {
         cluster.objects.delete(cluster.pod().key());
         cluster.objects.edit(
                 cluster.pod().key(), pod -> pod.withObject("/status").put("phase", "Succeeded"));
+        assertThat(cluster.run(Type.MOVE, "nodeName", "n2").volumes()).containsExactly("data", "log");
+    }
+
+    @Test
+    void volumesStayTogetherBetweenTwoPods() {
+        cluster.addVolume("log");
+        cluster.wanted.clear();
+        cluster.objects.erase(cluster.pod().key());
+        List.of("data", "log")
+                .forEach(name -> cluster.annotate(cluster.nodes.volume(name).key(), ClaimUsers.GROUP, "data,log"));
         assertThat(cluster.run(Type.MOVE, "nodeName", "n2").volumes()).containsExactly("data", "log");
     }
 
