@@ -72,6 +72,9 @@ public final class ContentSteps {
             return Statuses.failed(content.object(), "the volume " + handle + " does not exist", now);
         }
         StoredObject volume = found.get();
+        if (awaitsReplacement(content, volume, objects)) {
+            return StorageStep.NOTHING;
+        }
         Optional<StoredObject> home = objects.nodeOf(volume);
         if (home.filter(StorageObjects::makesCopies).isEmpty()) {
             String state = home.isEmpty() ? " is not in the cluster" : " needs an upgrade to take snapshots";
@@ -106,6 +109,17 @@ public final class ContentSteps {
                     .put("unitSize", Integer.parseInt(round.substring(round.lastIndexOf('/') + 1)));
         }
         return new StorageStep.Create(VolumeCopy.key(content.copyName()), copy);
+    }
+
+    /** An undo takes each snapshot that is later than an operation's own to show the new content. */
+    private static boolean awaitsReplacement(ContentView content, StoredObject volume, StorageObjects objects) {
+        return VolumeHome.isClosed(volume.view())
+                && content.snapshot(objects).stream()
+                        .filter(snapshot -> !snapshot.createdBy().equals("undo"))
+                        .flatMap(snapshot -> objects.list(Resources.VOLUME_OPERATIONS, snapshot.namespace()).stream())
+                        .map(VolumeOperation::new)
+                        .anyMatch(each -> !each.isFinished()
+                                && each.volumes().contains(volume.key().name()));
     }
 
     /** Asks the node whether it has the copy. This has no source, because the volume's present content is another. */
