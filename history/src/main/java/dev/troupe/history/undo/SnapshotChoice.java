@@ -15,10 +15,10 @@ import java.util.Optional;
  * @param obstacle why there are none, if a replacement is the cause
  * @param unexplained the snapshot of a replacement of which the claim has no record, if that is the obstacle
  */
-record SnapshotChoice(List<ReadySnapshot> candidates, String obstacle, Optional<ReadySnapshot> unexplained) {
+public record SnapshotChoice(List<ReadySnapshot> candidates, String obstacle, Optional<ReadySnapshot> unexplained) {
 
     /** The exact time of a replacement means the content before it, so that an undo can be undone. */
-    static SnapshotChoice of(
+    public static SnapshotChoice of(
             JsonNode claim, List<JsonNode> snapshots, NavigableMap<Long, String> replacements, Instant moment) {
         Map.Entry<Long, String> last =
                 replacements.floorEntry(moment.minusNanos(1).getEpochSecond());
@@ -43,8 +43,14 @@ record SnapshotChoice(List<ReadySnapshot> candidates, String obstacle, Optional<
         }
         String content = last.getValue();
         if (content.startsWith("@")) {
-            long time = Math.min(Long.parseLong(content.substring(1)), last.getKey() - 1);
-            return of(claim, snapshots, replacements, Instant.ofEpochSecond(time));
+            Instant time = Instant.ofEpochSecond(Math.min(Long.parseLong(content.substring(1)), last.getKey() - 1));
+            // Within that second, a snapshot may be newer than the copy, and a replacement is followed by a backup.
+            List<JsonNode> older = snapshots.stream()
+                    .filter(each -> ReadySnapshot.of(each)
+                            .filter(found -> found.time().isBefore(time))
+                            .isPresent())
+                    .toList();
+            return of(claim, older, replacements, time.plusNanos(1));
         }
         List<ReadySnapshot> source = snapshots.stream()
                 .flatMap(each -> ReadySnapshot.of(each).stream())
@@ -66,7 +72,7 @@ record SnapshotChoice(List<ReadySnapshot> candidates, String obstacle, Optional<
     }
 
     /** The newest one that all the others have too, or else the newest. */
-    Optional<ReadySnapshot> best(List<SnapshotChoice> others) {
+    public Optional<ReadySnapshot> best(List<SnapshotChoice> others) {
         return candidates.stream()
                 .filter(own -> others.stream()
                         .allMatch(other -> other.candidates.isEmpty()

@@ -229,6 +229,12 @@ class UndoVolumesTest {
         assertThat(chosen(undo("object: pvc/data, to: '" + ago(5) + "'"))).containsExactly("safety");
         server.cluster.erase(safety);
         assertThat(chosen(undoClaim(""))).containsExactly("good");
+        replacements(seconds(5) + "=@" + seconds(6));
+        assertThat(chosen(undoClaim("")))
+                .as("a snapshot in the backup's second")
+                .containsExactly("good");
+        replacements(seconds(5) + "=good," + seconds(4) + "=@" + seconds(5));
+        assertThat(chosen(undoClaim(""))).as("a backup right after an undo").containsExactly("good");
         replacements(seconds(5) + "=@" + seconds(7));
         assertThat(chosen(undoClaim(""))).as("after a restoration").containsExactly("good");
         replacements(seconds(5) + "=good");
