@@ -58,7 +58,8 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
             if (settled.isEmpty()) {
                 wanting.add(member);
             }
-            plan = plan.and(settled.orElseGet(() -> correctTime(member)));
+            plan = plan.and(settled.orElseGet(
+                    () -> done(new Report(member.copy(), trueAge(member.copy(), member.state())))));
         }
         if (wanting.isEmpty()) {
             return plan;
@@ -168,11 +169,14 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 : Optional.empty();
     }
 
-    /** A restored cluster must learn how new a standby copy is, also if its source is gone. */
-    private static CopyPlan correctTime(Member member) {
-        return member.copy().purpose() == Purpose.STANDBY && member.state() instanceof CopyState.Complete file
-                ? done(new Report(member.copy(), file.describe(Json.object().put("phase", Words.of(Phase.READY)))))
-                : done();
+    /**
+     * What each attempt reports first, and again with its failure. A restored cluster must learn how new a standby copy is, also if
+     * its source is gone, and if the attempt began before the restoration.
+     */
+    public static ObjectNode trueAge(VolumeCopy copy, CopyState state) {
+        return copy.purpose() == Purpose.STANDBY && state instanceof CopyState.Complete file
+                ? file.describe(Json.object().put("phase", Words.of(Phase.READY)))
+                : Json.object();
     }
 
     private static CopyPlan fromSource(List<VolumeCopy> unit, Instant targetSince, Instant now) {
