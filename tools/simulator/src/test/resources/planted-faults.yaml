@@ -201,7 +201,7 @@
 - name: a standby copy goes before its successor is complete
   simulator: volumes
   file: storage-actor/src/main/java/dev/troupe/storage/operation/Standby.java
-  right: "best.phase() == VolumeCopy.Phase.READY"
+  right: "replaces(best, copy)"
   wrong: "true"
   breaks: "the last standby copy stays"
 
@@ -211,3 +211,34 @@
   right: "taint.key().equals(OUT_OF_SERVICE)"
   wrong: "taint.key().startsWith(\"node.kubernetes.io/\")"
   breaks: "a volume has one writer"
+  from: 78
+
+- name: a recovery ignores the standby copy
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/backup/RecoveryPlan.java
+  right: "!time(copy).isBefore(backup)"
+  wrong: "false"
+  breaks: "a recovery takes the newest copy"
+
+- name: an undo picks discarded data
+  simulator: volumes
+  file: history/src/main/java/dev/troupe/history/undo/SnapshotChoice.java
+  right: "source, replaced("
+  wrong: "ReadySnapshot.upTo(claim, snapshots, moment), replaced("
+  breaks: "an undo gives what the volume held"
+
+- name: a pod's volumes are reverted separately
+  simulator: volumes
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/OperationUnit.java
+  right: "!snapshot(other).isEmpty()"
+  wrong: "false"
+  breaks: "a pod's volumes show one instant"
+  from: 9
+
+- name: a pod's volumes are copied separately
+  simulator: volumes
+  file: lib/protocol/src/main/java/dev/troupe/protocol/volume/operation/CopyUnit.java
+  right: "group.size() > 1"
+  wrong: "false"
+  breaks: "a pod's volumes show one instant"
+  from: 10

@@ -1,11 +1,15 @@
 package dev.troupe.simulator.cluster;
 
+import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.storage.copies.plan.CopyPlan;
+import dev.troupe.storage.copies.plan.CopyState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,19 +17,24 @@ import org.jspecify.annotations.Nullable;
  * What a machine keeps of local volumes through crashes.
  *
  * @param copies the complete ones, by the names of their VolumeCopies
- * @param executed the orders that have replaced or deleted a volume
- * @param abandoned the executed moves whose volume has stayed on its old node
+ * @param marks of the orders that have replaced or deleted a volume
  * @param users the volumes that pods have mounted, by the uids of the pods
  */
 record Disk(
         Map<String, Content> volumes,
         Map<String, Version> copies,
         List<Content> setAside,
-        Set<String> executed,
-        Set<String> abandoned,
+        Map<String, CopyState> marks,
+        AtomicBoolean isFull,
         Map<String, Set<String>> users) {
     Disk() {
-        this(new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
+        this(
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new AtomicBoolean(),
+                new TreeMap<>());
     }
 
     /** A volume after a write, which nothing else equals. */
@@ -56,8 +65,26 @@ record Disk(
 
     /** @param millis the moment that it shows */
     record Version(Content content, long millis) {
-        /** The time of a copy that was read while pods could write. */
-        static final long INCONSISTENT = 0;
+        CopyState.Complete state() {
+            return new CopyState.Complete(millis, 1024);
+        }
+    }
+
+    CopyPlan.Member member(VolumeCopy copy) {
+        Version file = copies.get(copy.name());
+        CopyState state = marks.getOrDefault(copy.name(), file == null ? new CopyState.Absent() : file.state());
+        return new CopyPlan.Member(copy, state, volumes.containsKey(copy.volume()));
+    }
+
+    void requireRoom() {
+        if (isFull.get()) {
+            throw new VolumeFailure("the disk is nearly full");
+        }
+    }
+
+    void erase() {
+        List.of(volumes, copies, marks, users).forEach(Map::clear);
+        setAside.clear();
     }
 
     boolean isUsed(String volume) {

@@ -140,7 +140,7 @@ final class FaultSchedule {
     }
 
     /** Makes a backup now. The end of the fault restores it. */
-    private Runnable restoration() {
+    Runnable restoration() {
         Map<ResourceKey, StoredObject> backup = journal.feed().all();
         return () -> {
             runControlPlane(false);

@@ -35,6 +35,8 @@ final class Invariants implements EventRecorder {
     /** These give causes only when they delete pods. */
     private static final Set<String> WITHOUT_CAUSES = Set.of(
             "system:serviceaccount:kube-system:volume-operation-controller",
+            "system:serviceaccount:kube-system:volume-backup-controller",
+            "system:serviceaccount:kube-system:snapshot-schedule-controller",
             "system:serviceaccount:kube-system:volume-snapshot-controller");
 
     private static final String INDEX = "batch.kubernetes.io/job-completion-index";

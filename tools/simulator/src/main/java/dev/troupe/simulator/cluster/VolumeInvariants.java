@@ -9,15 +9,23 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.simulator.cluster.Disk.Content;
+import dev.troupe.simulator.cluster.Disk.Version;
+import dev.troupe.storage.copies.plan.CopyState;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +39,15 @@ final class VolumeInvariants {
 
         /** For each contentTime, the index of the state that the volume had then. */
         final Map<Long, Integer> moments = new HashMap<>();
+
+        /** The last write of each second. */
+        final NavigableMap<Instant, Content> seconds = new TreeMap<>();
+
+        final NavigableMap<Long, Version> backups = new TreeMap<>();
+
+        /** The newest copy, from the loss of the volume until its next write. */
+        @Nullable
+        Content survivor;
 
         String home = "";
 
@@ -50,6 +67,13 @@ final class VolumeInvariants {
     /** The uids of the operations and standby copies whose end has been checked. */
     private final Set<String> ended = new HashSet<>();
 
+    /** When each content was written. A pod writes to all its volumes at once. */
+    private final Map<Content, Duration> instants = new HashMap<>();
+
+    /** What users have put back without the pod's other volume. */
+    private final Set<Content> revertedAlone = new HashSet<>();
+
+    private final Set<Long> moments = new HashSet<>();
     private boolean restored;
 
     VolumeInvariants(World world, Journal journal, Map<String, VolumeMachine> machines) {
@@ -59,7 +83,7 @@ final class VolumeInvariants {
         journal.read(this::committed);
     }
 
-    /** A restored cluster may name a node that a volume has left. From now on, only deletions are checked. */
+    /** A restored cluster may name a node that a volume has left. From now on, only deletions and recoveries are checked. */
     void restored() {
         restored = true;
     }
@@ -78,8 +102,42 @@ final class VolumeInvariants {
         }
     }
 
+    /** What the backup target has of a volume, by the time in milliseconds. */
+    NavigableMap<Long, Version> backups(String volume) {
+        return history(volume).backups;
+    }
+
+    NavigableMap<Instant, Content> writesBySecond(String volume) {
+        return history(volume).seconds;
+    }
+
+    /** The volume's disk is gone. */
+    void lost(String volume) {
+        Stream<Version> standbys = standbys(volume)
+                .flatMap(copy -> Stream.ofNullable(disk(copy.node()).copies().get(copy.name())));
+        history(volume).survivor = Stream.concat(standbys, backups(volume).values().stream())
+                .max(Comparator.comparingLong(Version::millis))
+                .orElseThrow()
+                .content();
+    }
+
     /** A container writes. */
-    void write(VolumeMachine on, String volume) {
+    void write(VolumeMachine on, Set<String> volumes) {
+        List<Content> found = volumes.stream()
+                .flatMap(volume -> Stream.ofNullable(on.disk().volumes().get(volume)))
+                .toList();
+        volumes.forEach(volume -> write(on, volume));
+        if (found.stream()
+                                .map(content -> instants.getOrDefault(content, Duration.ZERO))
+                                .distinct()
+                                .count()
+                        > 1
+                && Collections.disjoint(revertedAlone, found)) {
+            violated("a pod's volumes show one instant", on.name() + " has " + found);
+        }
+    }
+
+    private void write(VolumeMachine on, String volume) {
         History history = history(volume);
         Content before = on.disk().volumes().get(volume);
         if (!history.home.equals(on.name())) {
@@ -87,33 +145,57 @@ final class VolumeInvariants {
         } else if (!history.is(before)) {
             violated("a pod sees all writes", on.name() + " has " + before + " of " + history.states.getLast());
         }
+        if (history.survivor != null) {
+            world.reached(VolumePath.A_LOST_VOLUME_COMES_BACK);
+            if (!history.survivor.equals(before)) {
+                world.violated(
+                        "a recovery takes the newest copy", volume + " has " + before + " of " + history.survivor);
+            }
+            history.survivor = null;
+        }
         Content after = new Content(before);
+        instants.put(after, world.elapsed());
+        history.seconds.put(world.instant().truncatedTo(ChronoUnit.SECONDS), after);
         on.disk().volumes().put(volume, after);
         history.states.add(after);
     }
 
     /** The contentTime of a copy that is made now. Each is new, although the clock jumps. */
-    long moment(String volume) {
-        History history = history(volume);
+    long moment() {
         long millis = world.instant().toEpochMilli();
-        while (history.moments.putIfAbsent(millis, Math.max(0, history.states.size() - 1)) != null) {
+        while (!moments.add(millis)) {
             millis++;
+        }
+        for (History history : histories.values()) {
+            history.moments.put(millis, Math.max(0, history.states.size() - 1));
         }
         return millis;
     }
 
-    /** No disk fails, and users delete neither claims nor the snapshots that reverts take. So each write must stay somewhere. */
+    /** Users delete neither claims nor the snapshots that reverts take. So each write must stay somewhere. */
     void deleted(Content content, String how) {
-        if (machines.values().stream().noneMatch(machine -> machine.disk().has(content))) {
+        if (machines.values().stream().noneMatch(machine -> machine.disk().has(content))
+                && histories.values().stream()
+                        .flatMap(history -> history.backups.values().stream())
+                        .noneMatch(backup -> backup.content().includes(content))) {
             world.violated("the last copy of a write stays", how + ", which alone has " + content);
         }
     }
 
     /** Without an operation that asks for it, the next write finds the wrong content. */
     void reverted(VolumeCopy copy, Content content) {
-        if (owner(copy.volume()).filter(owner -> owner.type() == Type.REVERT).isPresent()) {
-            history(copy.volume()).states.add(content);
-        }
+        owner(copy.volume())
+                .filter(owner -> owner.type() == Type.REVERT || owner.type() == Type.RESTORE)
+                .ifPresent(owner -> {
+                    history(copy.volume()).states.add(content);
+                    if (owner.type() == Type.REVERT
+                            && owner.object()
+                                    .metadata()
+                                    .annotation(VolumeOperation.REVERT_WITH)
+                                    .isEmpty()) {
+                        revertedAlone.add(content);
+                    }
+                });
     }
 
     private Optional<VolumeOperation> owner(String volume) {
@@ -163,6 +245,9 @@ final class VolumeInvariants {
             }
             history.promoted = history.states.size();
             history.states.add(content);
+        } else if (content != null
+                && owner(volume).filter(owner -> owner.type() == Type.RESTORE).isPresent()) {
+            history.states.add(content);
         } else if (!history.is(content)) {
             violated("a move loses no write", node + " has " + content + " of " + history.states.getLast());
         }
@@ -176,7 +261,12 @@ final class VolumeInvariants {
                 world.reached(VolumePath.AN_OPERATION_FAILS_WITH_A_CLOSED_VOLUME);
             }
         } else if (operation.type() == Type.REVERT) {
-            world.reached(VolumePath.A_REVERT_SUCCEEDS);
+            world.reached(
+                    operation.volumes().size() > 1
+                            ? VolumePath.TWO_VOLUMES_ARE_UNDONE_TOGETHER
+                            : VolumePath.A_REVERT_SUCCEEDS);
+        } else if (operation.type() == Type.RESTORE) {
+            world.reached(VolumePath.A_RESTORE_SUCCEEDS);
         } else if (operation.type() == Type.PROMOTE) {
             checkPromotion(operation);
         } else if (!operation.volumes().isEmpty()) {
@@ -223,11 +313,11 @@ final class VolumeInvariants {
     }
 
     private boolean isComplete(VolumeCopy copy) {
-        return disk(copy.node()).copies().containsKey(copy.name())
-                && !disk(copy.node()).executed().contains(copy.name());
+        return copy.phase() != VolumeCopy.Phase.LOST
+                && disk(copy.node()).member(copy).state() instanceof CopyState.Complete;
     }
 
-    private Disk disk(String node) {
+    Disk disk(String node) {
         return Objects.requireNonNull(machines.get(node)).disk();
     }
 }

@@ -31,7 +31,10 @@ final class VolumeMachine {
     }
 
     private void work() {
-        written().forEach(volume -> invariants.write(this, volume));
+        if (worker.isOff()) {
+            worker.cutPower(); // the runtime completes a start that was under way
+        }
+        invariants.write(this, written());
         if (process().isAlive()) {
             process.reportVolumes();
             orders.look();

@@ -14,13 +14,14 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.simulator.Run;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Users who move, drain, snapshot, revert and promote at random, and who declare machines that are off to be out of service. */
+/** Users who move, drain, snapshot, undo, restore and promote at random, and who declare machines that are off to be out of service. */
 final class VolumeOwners {
     private static final String STREAM = "owners";
     private static final String NAMESPACE = "shop";
@@ -32,6 +33,7 @@ final class VolumeOwners {
     private final World world;
     private final Journal journal;
     private final Users users;
+    private final VolumeInvariants invariants;
     private final List<WorkerMachine> workers;
 
     /** Until when each node is to have the taint. */
@@ -40,7 +42,11 @@ final class VolumeOwners {
     private Duration lastEnd = Duration.ZERO;
     private int names;
 
-    VolumeOwners(World world, SimulatedCluster cluster) {
+    /** The controller keeps five snapshots of replaced content, so a further replacement would delete writes. */
+    private int replacementsLeft = 5;
+
+    VolumeOwners(World world, SimulatedCluster cluster, VolumeInvariants invariants) {
+        this.invariants = invariants;
         this.world = world;
         this.journal = cluster.journal();
         this.users = cluster.users();
@@ -58,7 +64,9 @@ final class VolumeOwners {
         objects.getFirst()
                 .withObject("/metadata/annotations")
                 .put(VolumePolicy.STANDBY, random.nextInt(4) == 0 ? "off" : "10s")
-                .put(VolumePolicy.PROMOTE, random.nextBoolean() ? "automatic" : "off");
+                .put(VolumePolicy.PROMOTE, random.nextBoolean() ? "automatic" : "off")
+                .put(VolumePolicy.SNAPSHOTS, random.nextInt(4) == 0 ? "off" : "every=1m,keep=3")
+                .put(VolumePolicy.BACKUP, random.nextInt(3) == 0 ? "off" : "1m");
         users.setUp(objects);
         keepTaints();
     }
@@ -66,7 +74,7 @@ final class VolumeOwners {
     void act() {
         any(claims(), claim -> {
             String node = world.oneOf(workers, STREAM).name();
-            switch (world.random(STREAM).nextInt(12)) {
+            switch (world.random(STREAM).nextInt(15)) {
                 case 0, 1 -> request(Type.MOVE, claim, Json.object());
                 case 2 -> request(Type.MOVE, claim, Json.object().put("nodeName", node));
                 case 3 -> drain(home(claim), 8);
@@ -75,6 +83,13 @@ final class VolumeOwners {
                 case 8 -> request(Type.PROMOTE, claim, Json.object().put("nodeName", node));
                 case 9 -> any(journal.all(Resources.VOLUME_OPERATIONS), this::delete);
                 case 10 -> users.deleteAPod();
+                case 11, 12 ->
+                    any(
+                            List.copyOf(invariants
+                                    .writesBySecond(claim.volumeName())
+                                    .keySet()),
+                            moment -> undo(claim, moment));
+                case 13 -> restore(claim);
                 default ->
                     any(
                             journal.all(SNAPSHOTS).stream()
@@ -106,11 +121,50 @@ final class VolumeOwners {
     }
 
     private void request(Type type, LocalClaim claim, ObjectNode spec) {
+        request(type, claim, spec, Json.object());
+    }
+
+    private void request(Type type, LocalClaim claim, ObjectNode spec, ObjectNode annotations) {
+        if ((type == Type.REVERT || type == Type.RESTORE) && --replacementsLeft < 0) {
+            return;
+        }
         ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, NAMESPACE, "operation-" + ++names);
         ObjectNode operation =
                 VolumeOperation.draft(key, type, claim.claim().key().name());
         Json.child(operation, "spec").setAll(spec);
+        Json.child(operation, "metadata").set("annotations", annotations);
         users.create(operation);
+    }
+
+    VolumeUndos undos() {
+        return new VolumeUndos(world, journal, invariants, claims());
+    }
+
+    /** Takes the other volume along if the command would not warn of two instants. Users take their own snapshots one by one. */
+    private void undo(LocalClaim claim, Instant moment) {
+        undos().choose(claim, moment).ifPresent(snapshot -> {
+            ObjectNode annotations = Json.object();
+            for (LocalClaim other : claims()) {
+                undos().choose(other, moment)
+                        .filter(its -> !its.equals(snapshot) && its.isSimultaneous(snapshot))
+                        .filter(its -> !its.name().startsWith("snapshot")
+                                && !snapshot.name().startsWith("snapshot"))
+                        .ifPresent(its -> annotations.put(
+                                VolumeOperation.REVERT_WITH, other.claim().key().name() + "=" + its.name()));
+            }
+            request(Type.REVERT, claim, Json.object().put("snapshotName", snapshot.name()), annotations);
+        });
+    }
+
+    private void restore(LocalClaim claim) {
+        if (haveBackups()) {
+            request(Type.RESTORE, claim, Json.object(), Json.object().put(VolumeOperation.RESTORE_ALL, "true"));
+        }
+    }
+
+    boolean haveBackups() {
+        return claims().stream()
+                .noneMatch(claim -> invariants.backups(claim.volumeName()).isEmpty());
     }
 
     private void snapshot(LocalClaim claim) {
@@ -173,6 +227,33 @@ final class VolumeOwners {
                             .filter(claim -> home(claim).equals(worker.name()))
                             .forEach(claim -> request(Type.PROMOTE, claim, Json.object())));
         }
+    }
+
+    /** A fault: a disk has no room for copies. */
+    void fillDisk(Run run, int number) {
+        String node = world.oneOf(workers, "fault/" + number).name();
+        Duration time = world.upTo(Duration.ofSeconds(60), "fault/" + number);
+        if (run.fault(number, world.elapsed(), "FULL_DISK (" + node + ") for " + time.toSeconds() + " s")) {
+            invariants.disk(node).isFull().set(true);
+            lastsUntil(world.elapsed().plus(time));
+            world.after(time, () -> invariants.disk(node).isFull().set(false));
+        }
+    }
+
+    /** The machine of the volumes loses its disk, and comes back empty. If that takes long, it gets the taint. */
+    void loseDisk() {
+        String home = home(claims().getFirst());
+        WorkerMachine worker = workers.stream()
+                .filter(each -> each.name().equals(home))
+                .findFirst()
+                .orElseThrow();
+        worker.switchOff(true);
+        invariants.disk(home).erase();
+        Duration time = Duration.ofSeconds(world.random(STREAM).nextBoolean() ? 5 : 100);
+        fenced.put(home, world.elapsed().plus(time));
+        lastsUntil(world.elapsed().plus(time));
+        world.after(time, () -> worker.switchOff(false));
+        world.after(Duration.ofSeconds(1), () -> claims().forEach(claim -> invariants.lost(claim.volumeName())));
     }
 
     private void keepTaints() {

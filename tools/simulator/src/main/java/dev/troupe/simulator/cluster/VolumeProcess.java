@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -17,13 +18,19 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.simulator.cluster.Disk.Content;
 import dev.troupe.simulator.cluster.Disk.Version;
+import dev.troupe.storage.copies.plan.CopyPlan;
+import dev.troupe.storage.copies.plan.CopyState;
 import dev.troupe.storage.plan.VolumeHolder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -102,39 +109,74 @@ final class VolumeProcess {
         }
     }
 
-    /** Answers the node that executes the order, by the order as the API has it now. */
-    CompletionStage<Version> offer(String order, boolean isLast) {
-        return get(VolumeCopy.key(order)).thenApply(VolumeCopy::new).thenCompose(copy -> {
+    List<VolumeCopy> orders() {
+        return view().list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name())).objects().stream()
+                .map(order -> new VolumeCopy(order.view()))
+                .toList();
+    }
+
+    /** Answers the node that executes the orders, by the orders as the API has them now. */
+    CompletionStage<List<Version>> offer(List<VolumeCopy> unit) {
+        return inTurn(unit, this::allowed).thenCompose(this::read);
+    }
+
+    private CompletionStage<VolumeCopy> allowed(VolumeCopy asked) {
+        return get(VolumeCopy.key(asked.name())).thenApply(VolumeCopy::new).thenCompose(copy -> {
             if (!copy.sourceNode().equals(name())
                     || copy.isToBeDiscarded()
                     || copy.phase() == VolumeCopy.Phase.INSTALLED) {
                 throw new VolumeFailure("the order does not let it copy from " + name());
             }
-            CompletionStage<?> closed = isLast ? whileClosed(copy.sourceVolume(), () -> {}) : completedFuture(null);
-            return closed.thenCompose(_ -> read(copy));
+            return asked.install() == VolumeCopy.Install.LATEST
+                    ? whileClosed(copy.sourceVolume(), () -> {}).thenApply(_ -> copy)
+                    : completedFuture(copy);
         });
     }
 
-    /** The source of a copy, which is on this node. */
-    CompletionStage<Version> read(VolumeCopy copy) {
-        if (!copy.sourceCopy().isEmpty()) {
-            Version snapshot = disk.copies().get(copy.sourceCopy());
-            if (snapshot == null) {
-                throw new VolumeFailure("the node does not have the copy " + copy.sourceCopy());
-            }
-            return completedFuture(snapshot);
+    /** The sources of a unit, which are on this node, at one instant. */
+    CompletionStage<List<Version>> read(List<VolumeCopy> unit) {
+        VolumeCopy first = unit.getFirst();
+        if (!first.sourceCopy().isEmpty()) {
+            return completedFuture(List.of(snapshot(first.sourceCopy())));
         }
-        String name = copy.sourceVolume();
-        if (copy.purpose() == VolumeCopy.Purpose.MOVE && !copy.isPooled()) {
-            return completedFuture(new Version(require(name), Version.INCONSISTENT));
+        if (first.purpose() == VolumeCopy.Purpose.MOVE
+                && (!first.isPooled() || disk.isFull().get())) {
+            return completedFuture(List.of(new Version(require(first.sourceVolume()), CopyState.INCONSISTENT)));
         }
-        return get(volumeKey(name)).thenApply(volume -> {
-            String holder = VolumeHolder.of(volume).orElse("");
-            if (!holder.isEmpty() && !holder.equals(name())) {
-                throw new VolumeFailure("the volume has moved to the node " + holder);
-            }
-            return new Version(require(name), invariants.moment(name));
+        disk.requireRoom();
+        return inTurn(unit, this::requireReadable).thenApply(_ -> {
+            long moment = invariants.moment();
+            return unit.stream()
+                    .map(copy -> new Version(require(copy.sourceVolume()), moment))
+                    .toList();
         });
+    }
+
+    private CompletionStage<Void> requireReadable(VolumeCopy copy) {
+        return holding(
+                copy.sourceVolume(),
+                volume -> CopyPlan.refusal(copy, volume)
+                        .map(why -> CompletableFuture.<Void>failedFuture(new VolumeFailure(why)))
+                        .orElse(completedFuture(null)));
+    }
+
+    private Version snapshot(String name) {
+        return Optional.ofNullable(disk.copies().get(name))
+                .or(() -> orders().stream()
+                        .filter(order -> order.name().equals(name)
+                                && !order.sourceBackup().isEmpty())
+                        .filter(order -> order.contentTime().isPresent())
+                        .findFirst()
+                        .map(this::backup))
+                .orElseThrow(() -> new VolumeFailure("the node does not have the copy " + name));
+    }
+
+    /** The one that the order has found, or else the latest. */
+    Version backup(VolumeCopy order) {
+        long time = order.contentTime().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+        return Optional.ofNullable(invariants.backups(order.volume()).floorEntry(time))
+                .orElseThrow(() -> new VolumeFailure("the target has no backup"))
+                .getValue();
     }
 
     CompletionStage<Void> install(VolumeCopy copy, Content content) {
@@ -206,6 +248,15 @@ final class VolumeProcess {
             throw new VolumeFailure("the node has no content of the volume " + name);
         }
         return content;
+    }
+
+    static <T, R> CompletionStage<List<R>> inTurn(List<T> items, Function<T, CompletionStage<? extends R>> step) {
+        List<R> results = new ArrayList<>();
+        CompletionStage<?> last = completedFuture(null);
+        for (T item : items) {
+            last = last.thenCompose(_ -> step.apply(item).thenAccept(results::add));
+        }
+        return last.thenApply(_ -> results);
     }
 
     static ResourceKey volumeKey(String name) {

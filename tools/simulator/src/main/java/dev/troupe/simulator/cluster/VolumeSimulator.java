@@ -9,19 +9,24 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
+import dev.troupe.storage.backup.VolumeBackupController;
 import dev.troupe.storage.snapshot.SnapshotApiController;
+import dev.troupe.storage.snapshot.SnapshotScheduleController;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** One run: a pod writes to local volumes, users and faults act on them, and then the pod must run with its data. */
 public final class VolumeSimulator implements Simulator {
-    private static final Config SETTINGS =
-            ConfigFactory.parseString("troupe.node.annotations { \"local.troupe.dev/size-limit\" = file-system }");
+    private static final Config SETTINGS = ConfigFactory.parseString("""
+            troupe.node.annotations { "local.troupe.dev/size-limit" = file-system, "local.troupe.dev/archive" = "true" }
+            troupe.node.labels { "node-role.kubernetes.io/control-plane" = "" }
+            """);
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration TROUBLE = Duration.ofSeconds(120);
     private static final Duration RECOVERY = Duration.ofMinutes(20);
@@ -29,6 +34,9 @@ public final class VolumeSimulator implements Simulator {
 
     /** Above the numbers of {@link FaultSchedule}. */
     private static final int FIRST_FENCE = 20;
+
+    private static final int FULL_DISK = 30;
+    private static final int LOST_DISK = 31;
 
     @Override
     public String name() {
@@ -53,8 +61,11 @@ public final class VolumeSimulator implements Simulator {
         cluster.workers()
                 .forEach(worker -> machines.put(worker.name(), new VolumeMachine(world, worker, invariants, machines)));
         cluster.control().runAlso("snapshot-api", SnapshotApiController::create);
+        cluster.control().runAlso("snapshot-schedules", SnapshotScheduleController::create);
+        AtomicLong restored = new AtomicLong();
+        cluster.control().runAlso("volume-backups", context -> VolumeBackupController.create(context, restored.get()));
         cluster.control().run(true);
-        VolumeOwners owners = new VolumeOwners(world, cluster);
+        VolumeOwners owners = new VolumeOwners(world, cluster, invariants);
         owners.setUp();
         world.pass(START);
 
@@ -62,6 +73,7 @@ public final class VolumeSimulator implements Simulator {
                 new FaultSchedule(world, journal, cluster.control(), cluster.leases(), cluster.workers(), () -> {
                     cluster.invariants().restored();
                     invariants.restored();
+                    restored.set(journal.feed().head());
                 });
         faults.schedule(run, TROUBLE);
         for (int left = world.random("fences").nextInt(3); left > 0; left--) {
@@ -71,7 +83,30 @@ public final class VolumeSimulator implements Simulator {
         for (int left = 5 + world.random("actions").nextInt(15); left > 0; left--) {
             world.after(world.upTo(TROUBLE, "actions"), owners::act);
         }
+        if (world.random("disks").nextBoolean()) {
+            world.after(world.upTo(TROUBLE, "disks"), () -> owners.fillDisk(run, FULL_DISK));
+        }
         world.pass(TROUBLE);
+        settle(world, cluster, faults, owners, invariants, () -> owners.repair(machines, invariants.wasRestored()));
+
+        if (owners.haveBackups()
+                && !world.wasClockSetBack()
+                && run.fault(LOST_DISK, world.elapsed(), "LOST_DISK and RESTORATION")) {
+            Runnable restoration = faults.restoration();
+            world.pass(world.upTo(Duration.ofSeconds(70), "disks"));
+            owners.loseDisk();
+            restoration.run();
+            settle(world, cluster, faults, owners, invariants, () -> {});
+        }
+    }
+
+    private static void settle(
+            World world,
+            SimulatedCluster cluster,
+            FaultSchedule faults,
+            VolumeOwners owners,
+            VolumeInvariants invariants,
+            Runnable repair) {
         do {
             world.pass(LOOK_EVERY);
         } while (!faults.areOver() || !owners.areDone());
@@ -80,13 +115,14 @@ public final class VolumeSimulator implements Simulator {
         Optional<String> difference;
         do {
             cluster.users().uncordon();
-            owners.repair(machines, invariants.wasRestored());
+            repair.run();
             world.pass(LOOK_EVERY);
             difference = firstDifference(cluster, owners.claims(), invariants);
         } while (difference.isPresent() && world.elapsed().compareTo(limit) < 0);
         if (difference.isPresent()) {
             throw new BrokenInvariant("the volumes come to rest", difference.get());
         }
+        owners.undos().check();
         world.pass(LOOK_EVERY); // the pod's writes show whether it has the right content
     }
 
@@ -103,9 +139,8 @@ public final class VolumeSimulator implements Simulator {
                 claims.stream().filter(LocalClaim::isClosed).map(claim -> claim.volumeName() + " is closed");
         Stream<String> copies = journal.all(Resources.VOLUME_COPIES).stream()
                 .map(object -> new VolumeCopy(object.view()))
-                .filter(copy -> copy.isToBeDiscarded()
-                        || (copy.purpose() != VolumeCopy.Purpose.SNAPSHOT
-                                && copy.purpose() != VolumeCopy.Purpose.STANDBY))
+                .filter(copy ->
+                        copy.isToBeDiscarded() || (copy.purpose() != VolumeCopy.Purpose.SNAPSHOT && !copy.follows()))
                 .map(copy -> "the copy " + copy.name() + " is left");
         Stream<String> unprotected = claims.stream()
                 .filter(claim -> claim.policy().standby().isPresent())

@@ -39,6 +39,7 @@ final class World implements SimulatedClock, AutoCloseable {
             START, MAX_PROCESSOR_TIME, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
     private Duration clockError = Duration.ZERO;
     private @Nullable BrokenInvariant violation;
+    private boolean wasClockSetBack;
     private int spawned;
     private int clockReads;
 
@@ -81,6 +82,11 @@ final class World implements SimulatedClock, AutoCloseable {
 
     void moveClock(Duration by) {
         clockError = clockError.plus(by);
+        wasClockSetBack |= by.isNegative();
+    }
+
+    boolean wasClockSetBack() {
+        return wasClockSetBack;
     }
 
     RandomGenerator random(String stream) {
