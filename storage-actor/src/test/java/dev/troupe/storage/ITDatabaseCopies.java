@@ -148,6 +148,27 @@ class ITDatabaseCopies {
     }
 
     @Test
+    void aUnitIsCompletedAfterACrashBetweenItsMembers() throws IOException {
+        start(true);
+        addLog(true);
+        orderMember("pv", Purpose.STANDBY, "n2", 10);
+        Instant first =
+                orderMember("log", Purpose.STANDBY, "n2", 10).contentTime().orElseThrow();
+        Instant next = first.minusSeconds(1); // as from a new source whose clock is behind
+        for (String name : List.of("pv", "log")) {
+            Path old =
+                    ImagePaths.in(folder.resolve("n2/volume-copies/btrfs/copies/" + name), "" + first.toEpochMilli());
+            ImagePaths.share(old, ImagePaths.sibling(old, name.equals("pv") ? "" + next.toEpochMilli() : "draft"));
+        }
+        Files.writeString(folder.resolve("n2/volume-copies/completing"), next.toEpochMilli() + "\npv\nlog");
+
+        nodes.cutAfterBytes = 0;
+        nodes.restart("n2", 0);
+        assertThat(nodes.attempt("pv").contentTime()).contains(next);
+        assertThat(nodes.copy("log").contentTime()).contains(next);
+    }
+
+    @Test
     void aPodMayFreezeItsVolumeItself() throws IOException {
         start(false);
         nodes.shell = option -> {

@@ -177,8 +177,17 @@ final class CopyAttempt implements IncomingBlocks.Progress {
             LOG.atLevel(isCurrent && !copy.message().equals(message) ? Level.WARN : Level.DEBUG)
                     .log("cannot make the copy {} of a volume yet: {}", copy.name(), message);
             if (isCurrent) {
-                reportIfPossible(copy, Json.object().put("message", message));
+                reportIfPossible(copy, age(copy).put("message", message));
             }
+        }
+    }
+
+    private ObjectNode age(VolumeCopy copy) {
+        try {
+            return CopyPlan.trueAge(copy, files.state(copy));
+        } catch (IOException e) {
+            LOG.warn("cannot read the files of the copy {}: {}", copy.name(), Failures.text(e));
+            return Json.object();
         }
     }
 

@@ -128,10 +128,12 @@ public final class CopyFiles {
     synchronized void finishUnit() throws IOException {
         if (Files.exists(completing())) {
             List<String> record = Files.readAllLines(completing());
+            long version = Long.parseLong(record.getFirst());
             for (String copy : record.subList(1, record.size())) {
-                Optional<CopyFolder> folder = find(copy).filter(found -> Files.exists(found.draft()));
+                Optional<CopyFolder> folder =
+                        find(copy).filter(found -> Files.exists(found.draft()) || Files.exists(found.file(version)));
                 if (folder.isPresent()) {
-                    folder.get().complete(Long.parseLong(record.getFirst()));
+                    folder.get().complete(version);
                 }
             }
             Files.delete(completing());

@@ -4,6 +4,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.ImagePaths;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -35,9 +36,11 @@ record CopyFolder(Path path) {
         return versions().stream().max(Comparator.naturalOrder());
     }
 
-    /** Makes the draft a version, and deletes all others but one. */
+    /** Makes the draft a version, and deletes all others but one. It can be repeated after a crash. */
     void complete(long version, long keep) throws IOException {
-        ImagePaths.rename(draft(), file(version));
+        if (Files.exists(draft()) || !Files.exists(file(version))) {
+            ImagePaths.rename(draft(), file(version));
+        }
         for (long other : versions()) {
             if (other != version && other != keep) {
                 ImagePaths.delete(file(other));

@@ -37,8 +37,8 @@ record InstantCopies(
 
     private static final int MAX_FLUSHES = 5;
 
-    /** A shorter pause for reflinks is not worth a restart of the pods. */
-    private static final Duration UNNOTICED = Duration.ofMillis(100);
+    /** A shorter pause of a volume in a pool is not worth a message. */
+    private static final Duration UNNOTICED = Duration.ofMillis(500);
 
     /** @param earlier a file with similar content, whose space the folder's draft may share */
     record Target(VolumeCopy copy, CopyFolder folder, Optional<Path> earlier) {}

@@ -194,7 +194,15 @@ public final class NodeCopies {
     }
 
     private void giveUp(List<VolumeCopy> unit) throws IOException {
-        new CopyAttempt(node, files, receiver, unit).execute(CopyPlan.giveUp(unit));
+        try {
+            new CopyAttempt(node, files, receiver, unit).execute(CopyPlan.giveUp(unit));
+        } catch (CompletionException e) {
+            LOG.warn("cannot report yet that {} gives way: {}", unit.getFirst().name(), Failures.text(e));
+            for (VolumeCopy copy : unit) {
+                files.delete(copy); // the pods need the room also while the API is away
+            }
+            lookAgain();
+        }
         unit.forEach(copy ->
                 LOG.warn("deleted the copy {} of the claim {}: the disk is nearly full", copy.name(), copy.claim()));
     }
@@ -209,6 +217,10 @@ public final class NodeCopies {
                 ended(List.of(copy), null);
             }
         }
+    }
+
+    private synchronized void lookAgain() {
+        agenda.makeAllDue();
     }
 
     private synchronized boolean reserve(List<VolumeCopy> unit) {

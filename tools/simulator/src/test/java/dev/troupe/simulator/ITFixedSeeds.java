@@ -28,7 +28,7 @@ class ITFixedSeeds {
 
     @Test
     void volumes() {
-        check(new VolumeSimulator(), LongStream.of(10, 41, 62, 77), FailedSeedsTest.VOLUMES);
+        check(new VolumeSimulator(), LongStream.of(7, 10, 22, 41, 62, 77), FailedSeedsTest.VOLUMES);
     }
 
     @Test

@@ -88,7 +88,7 @@ public final class CopyAgenda {
         List<List<VolumeCopy>> units = units(orders);
         known.keySet().retainAll(units.stream().map(CopyAgenda::specs).collect(Collectors.toSet()));
         if (now.isBefore(lastLook)) {
-            known.clear(); // the clock was set back
+            makeAllDue(); // the clock was set back
         }
         lastLook = now;
         Function<List<VolumeCopy>, Instant> due = unit -> due(unit, now);
@@ -115,6 +115,10 @@ public final class CopyAgenda {
                                         ? new Known(now.plus(RECHECK), 0, unit)
                                         : last)
                 .due();
+    }
+
+    public void makeAllDue() {
+        known.clear();
     }
 
     /** Begins an attempt out of turn, unless one of the orders is in another. */

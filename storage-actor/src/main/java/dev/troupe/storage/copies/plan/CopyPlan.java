@@ -101,12 +101,17 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                                 && copy.volume().equals(move.volume())));
     }
 
-    /** The oldest unit of scheduled snapshots, for a disk that is nearly full. Empty if none is left. */
+    /** The oldest unit of scheduled snapshots that no undo needs, for a disk that is nearly full. Empty if none is left. */
     public static List<VolumeCopy> firstToGiveWay(List<VolumeCopy> orders) {
+        List<String> read = orders.stream()
+                .filter(copy -> copy.purpose() == Purpose.REVERT)
+                .map(VolumeCopy::sourceCopy)
+                .toList();
         return CopyAgenda.units(orders.stream()
                         .filter(copy -> copy.isExpendable() && copy.phase() == Phase.READY)
                         .toList())
                 .stream()
+                .filter(unit -> unit.stream().noneMatch(copy -> read.contains(copy.name())))
                 .min(Comparator.comparing(unit -> unit.getFirst().contentTime().orElse(Instant.MIN)))
                 .orElse(List.of());
     }
