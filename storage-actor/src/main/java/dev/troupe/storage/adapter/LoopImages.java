@@ -14,9 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Loop devices, and ext4 file systems on them, with the programs of util-linux and e2fsprogs. */
 public final class LoopImages implements VolumeImages {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopImages.class);
+
     /** The exit code of blkid for a device without a file system or partitions. */
     private static final int NOTHING_FOUND = 2;
 
@@ -114,6 +118,18 @@ public final class LoopImages implements VolumeImages {
         runToEnd("mount", "-w", "-t", "ext4", "-o", "loop,discard", image.toString(), target.toString());
         if (ImagePaths.isInBtrfsPool(image)) {
             bypassCache(image);
+            shortenQueue(image);
+        }
+    }
+
+    /** A large flush would otherwise put 160 MB ahead of each commit, and of the node's own journal. */
+    private static void shortenQueue(Path image) throws IOException {
+        for (Path device : devices(image)) {
+            Subprocess.Result result = Subprocess.run(
+                    List.of("tee", "/sys/block/" + device.getFileName() + "/queue/nr_requests"), "8", NO_LIMIT);
+            if (!result.ok()) {
+                LOG.debug("the queue of {} keeps its length: {}", device, result.said());
+            }
         }
     }
 

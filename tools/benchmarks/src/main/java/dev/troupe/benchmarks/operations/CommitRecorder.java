@@ -44,6 +44,8 @@ final class CommitRecorder {
                 Statement sql = filling.createStatement()) {
             try (ResultSet table = filling.getMetaData().getTables(null, null, "items", null)) {
                 if (!table.next()) {
+                    // All machines share one disk, on which a flush of gigabytes costs each of them its lease.
+                    sql.execute("set backend_flush_after = '2MB'");
                     filling.setAutoCommit(false);
                     sql.execute(
                             "create table commits (id bigint); create table items (id bigint primary key, content bytea)");
