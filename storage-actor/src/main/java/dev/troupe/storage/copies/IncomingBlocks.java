@@ -1,6 +1,5 @@
 package dev.troupe.storage.copies;
 
-import java.util.PrimitiveIterator;
 import dev.troupe.api.Failures;
 import dev.troupe.protocol.volume.copy.VolumeBlocks;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
