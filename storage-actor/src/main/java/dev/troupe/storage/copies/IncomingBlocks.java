@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** The blocks of an offer, as its source sends them. The next request is under way while the caller works on an answer. */
 final class IncomingBlocks implements VolumeBlocks {
 
+    /** An answer stays below 1 MiB. Larger ones outlive the young generation, and keep the node busy with full collections. */
+    private static final int BATCH = 15;
+
     private static final long LOOK_MILLIS = 200;
     private static final long OF_ZEROS = Blocks.checksum(new byte[BLOCK_BYTES]);
 
@@ -94,7 +97,7 @@ final class IncomingBlocks implements VolumeBlocks {
                 .put(Wire.BLOCKS)
                 .putLong(offer.version());
         byte[] block = new byte[BLOCK_BYTES];
-        for (int count = 0; count < Wire.BLOCKS_AT_ONCE && unasked.hasNext(); count++) {
+        for (int count = 0; count < BATCH && unasked.hasNext(); count++) {
             int index = unasked.nextInt();
             long checksum = OF_ZEROS;
             if (known != null && compared.get(index)) {
