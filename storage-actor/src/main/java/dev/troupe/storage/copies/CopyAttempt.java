@@ -11,8 +11,8 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.storage.copies.plan.CopyAction;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import dev.troupe.storage.copies.plan.CopyPlan;
-import dev.troupe.storage.copies.plan.CopyState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +106,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
     private void refresh(List<VolumeCopy> copies) throws IOException {
         long pauseMillis = receiver.refresh(copies, this);
         for (VolumeCopy copy : copies) {
-            if (files.state(copy) instanceof CopyState.Complete file) {
+            if (files.state(copy) instanceof CopyOnDisk.Complete file) {
                 describe(copy, file, pauseMillis);
             }
         }
@@ -117,13 +117,13 @@ final class CopyAttempt implements IncomingBlocks.Progress {
         for (int i = 0; i < copies.size(); i++) {
             describe(
                     copies.get(i),
-                    new CopyState.Complete(
+                    new CopyOnDisk.Complete(
                             offers.get(i).version(), offers.get(i).length()),
                     offers.getFirst().pauseMillis());
         }
     }
 
-    private void describe(VolumeCopy copy, CopyState.Complete content, long pauseMillis) {
+    private void describe(VolumeCopy copy, CopyOnDisk.Complete content, long pauseMillis) {
         content.describe(facts(copy)).put("pauseMillis", pauseMillis == 0 ? null : Long.valueOf(pauseMillis));
     }
 

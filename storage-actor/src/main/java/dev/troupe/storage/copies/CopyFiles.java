@@ -5,7 +5,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.ImagePaths;
-import dev.troupe.storage.copies.plan.CopyState;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,16 +99,16 @@ public final class CopyFiles {
         return all;
     }
 
-    CopyState state(VolumeCopy copy) throws IOException {
+    CopyOnDisk state(VolumeCopy copy) throws IOException {
         Path mark = executed().resolve(copy.name());
         if (Files.exists(mark)) {
-            return Files.readString(mark).equals(ABANDONED) ? new CopyState.Abandoned() : new CopyState.Executed();
+            return Files.readString(mark).equals(ABANDONED) ? new CopyOnDisk.Abandoned() : new CopyOnDisk.Executed();
         }
         finishUnit();
         Path file = copy.purpose() == VolumeCopy.Purpose.FORMER
                 ? null
                 : file(copy.name()).orElse(null);
-        return file == null ? new CopyState.Absent() : new CopyState.Complete(version(file), Files.size(file));
+        return file == null ? new CopyOnDisk.Absent() : new CopyOnDisk.Complete(version(file), Files.size(file));
     }
 
     /** Makes the drafts of all copies a version. A record lets the node finish that after a crash, so a unit never shows two instants. */

@@ -7,7 +7,7 @@ import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.SparseFile;
-import dev.troupe.storage.copies.plan.CopyState;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
         if (copy.purpose() == Purpose.MOVE
                 && copy.form() != VolumeForm.DIRECTORY
                 && !(volumes.isPooled(copy.sourceVolume()) && node.pool().hasRoom(0))) {
-            return offer(content(copy), Optional.empty(), new InstantCopies.Taken(CopyState.INCONSISTENT, 0));
+            return offer(content(copy), Optional.empty(), new InstantCopies.Taken(CopyOnDisk.INCONSISTENT, 0));
         }
 
         InstantCopies.Taken taken = question.version() == Wire.NO_BASE

@@ -12,7 +12,7 @@ import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.adapter.SparseFile;
 import dev.troupe.storage.copies.IncomingBlocks.Progress;
-import dev.troupe.storage.copies.plan.CopyState;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ final class CopyReceiver {
             Wire.Offer offer = receive(unit, progress);
             long bytes = (long) offer.blocks().cardinality() * BLOCK_BYTES;
             if (!converges
-                    || offer.version() == CopyState.INCONSISTENT
+                    || offer.version() == CopyOnDisk.INCONSISTENT
                     || bytes <= SMALL_BYTES
                     || bytes >= before
                     || round == MAX_ROUNDS) {

@@ -233,7 +233,7 @@ final class CopySender implements VolumeExchange {
     /** Deletes the versions that nobody will read, or all of them. Blocks. */
     void tidy(boolean isFull) throws IOException {
         Instant old = node.clock().instant().minus(IDLE);
-        for (Transfer transfer : transfers.values()) {
+        for (Transfer transfer : List.copyOf(transfers.values())) {
             if (transfer.offer().isDone()
                     && transfer.checked().isBefore(old)
                     && transfers.remove(transfer.copy().name(), transfer)) {

@@ -44,7 +44,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     private static final Duration SLOW_LOOK = Duration.ofMinutes(1);
 
     /** @param hasVolume whether the node has content of the order's volume */
-    public record Member(VolumeCopy copy, CopyState state, boolean hasVolume) {}
+    public record Member(VolumeCopy copy, CopyOnDisk state, boolean hasVolume) {}
 
     /**
      * @param orders all of this node
@@ -140,15 +140,15 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         }
         boolean adopts = copy.purpose() == Purpose.MOVE && isSourceless(copy);
         return switch (member.state()) {
-            case CopyState.Abandoned _ ->
+            case CopyOnDisk.Abandoned _ ->
                 Optional.of(done(new DeleteFiles(copy)).and(lost(copy, now)));
-            case CopyState.Executed _ -> Optional.of(installed(member, now));
-            case CopyState.Absent _, CopyState.Complete _ when adopts -> Optional.of(installed(member, now));
-            case CopyState.Absent _ -> absent(copy, now);
-            case CopyState.Complete _
+            case CopyOnDisk.Executed _ -> Optional.of(installed(member, now));
+            case CopyOnDisk.Absent _, CopyOnDisk.Complete _ when adopts -> Optional.of(installed(member, now));
+            case CopyOnDisk.Absent _ -> absent(copy, now);
+            case CopyOnDisk.Complete _
             when follows(copy) || copy.purpose() == Purpose.BACKUP || copy.install() == Install.LATEST ->
                 Optional.empty();
-            case CopyState.Complete file -> Optional.of(use(copy, file.describe(Json.object())));
+            case CopyOnDisk.Complete file -> Optional.of(use(copy, file.describe(Json.object())));
         };
     }
 
@@ -178,8 +178,8 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
      * What each attempt reports first, and again with its failure. A restored cluster must learn how new a standby copy is, also if
      * its source is gone, and if the attempt began before the restoration.
      */
-    public static ObjectNode trueAge(VolumeCopy copy, CopyState state) {
-        return copy.purpose() == Purpose.STANDBY && state instanceof CopyState.Complete file
+    public static ObjectNode trueAge(VolumeCopy copy, CopyOnDisk state) {
+        return copy.purpose() == Purpose.STANDBY && state instanceof CopyOnDisk.Complete file
                 ? file.describe(Json.object().put("phase", Words.of(Phase.READY)))
                 : Json.object();
     }
@@ -224,7 +224,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
 
     private static CopyPlan discard(Member member) {
         VolumeCopy copy = member.copy();
-        boolean isExecuted = member.state() instanceof CopyState.Executed;
+        boolean isExecuted = member.state() instanceof CopyOnDisk.Executed;
         return switch (copy.purpose()) {
             case FORMER -> isExecuted ? done() : done(new DeleteVolume(copy), new MarkExecuted(copy));
             case NEW -> isExecuted ? done(new DeleteVolume(copy)) : done();

@@ -13,8 +13,8 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.simulator.cluster.Disk.Version;
 import dev.troupe.storage.copies.plan.CopyAction;
 import dev.troupe.storage.copies.plan.CopyAgenda;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import dev.troupe.storage.copies.plan.CopyPlan;
-import dev.troupe.storage.copies.plan.CopyState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -162,11 +162,11 @@ final class CopyOrders {
                 }
                 case CopyAction.DeleteVolume(var copy) -> node.deleteIfElsewhere(copy.volume());
                 case CopyAction.MarkExecuted(var copy) ->
-                    soon(() -> disk.marks().put(copy.name(), new CopyState.Executed()));
+                    soon(() -> disk.marks().put(copy.name(), new CopyOnDisk.Executed()));
                 case CopyAction.MarkAbandoned(var copy) ->
                     node.isElsewhere(copy.volume()).thenAccept(isElsewhere -> {
                         if (isElsewhere) {
-                            disk.marks().put(copy.name(), new CopyState.Abandoned());
+                            disk.marks().put(copy.name(), new CopyOnDisk.Abandoned());
                         }
                     });
                 case CopyAction.DeleteFiles(var copy) -> soon(() -> store(copy, null));

@@ -2,8 +2,8 @@ package dev.troupe.simulator.cluster;
 
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import dev.troupe.storage.copies.plan.CopyPlan;
-import dev.troupe.storage.copies.plan.CopyState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ record Disk(
         Map<String, Content> volumes,
         Map<String, Version> copies,
         List<Content> setAside,
-        Map<String, CopyState> marks,
+        Map<String, CopyOnDisk> marks,
         AtomicBoolean isFull,
         Map<String, Set<String>> users) {
     Disk() {
@@ -65,14 +65,14 @@ record Disk(
 
     /** @param millis the moment that it shows */
     record Version(Content content, long millis) {
-        CopyState.Complete state() {
-            return new CopyState.Complete(millis, 1024);
+        CopyOnDisk.Complete state() {
+            return new CopyOnDisk.Complete(millis, 1024);
         }
     }
 
     CopyPlan.Member member(VolumeCopy copy) {
         Version file = copies.get(copy.name());
-        CopyState state = marks.getOrDefault(copy.name(), file == null ? new CopyState.Absent() : file.state());
+        CopyOnDisk state = marks.getOrDefault(copy.name(), file == null ? new CopyOnDisk.Absent() : file.state());
         return new CopyPlan.Member(copy, state, volumes.containsKey(copy.volume()));
     }
 

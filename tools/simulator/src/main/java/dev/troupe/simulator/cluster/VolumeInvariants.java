@@ -10,7 +10,7 @@ import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.simulator.cluster.Disk.Content;
 import dev.troupe.simulator.cluster.Disk.Version;
-import dev.troupe.storage.copies.plan.CopyState;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -314,7 +314,7 @@ final class VolumeInvariants {
 
     private boolean isComplete(VolumeCopy copy) {
         return copy.phase() != VolumeCopy.Phase.LOST
-                && disk(copy.node()).member(copy).state() instanceof CopyState.Complete;
+                && disk(copy.node()).member(copy).state() instanceof CopyOnDisk.Complete;
     }
 
     Disk disk(String node) {

@@ -18,8 +18,8 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.simulator.cluster.Disk.Content;
 import dev.troupe.simulator.cluster.Disk.Version;
+import dev.troupe.storage.copies.plan.CopyOnDisk;
 import dev.troupe.storage.copies.plan.CopyPlan;
-import dev.troupe.storage.copies.plan.CopyState;
 import dev.troupe.storage.plan.VolumeHolder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -141,7 +141,7 @@ final class VolumeProcess {
         }
         if (first.purpose() == VolumeCopy.Purpose.MOVE
                 && (!first.isPooled() || disk.isFull().get())) {
-            return completedFuture(List.of(new Version(require(first.sourceVolume()), CopyState.INCONSISTENT)));
+            return completedFuture(List.of(new Version(require(first.sourceVolume()), CopyOnDisk.INCONSISTENT)));
         }
         disk.requireRoom();
         return inTurn(unit, this::requireReadable).thenApply(_ -> {

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 
 /** What a node's disk has for one VolumeCopy. */
-public sealed interface CopyState {
+public sealed interface CopyOnDisk {
 
     /** The version of a file that pods were writing while it was read. */
     long INCONSISTENT = 0;
 
     /** Nothing, or only a draft. */
-    record Absent() implements CopyState {}
+    record Absent() implements CopyOnDisk {}
 
     /** @param version the moment that the file shows, in milliseconds */
-    record Complete(long version, long sizeBytes) implements CopyState {
+    record Complete(long version, long sizeBytes) implements CopyOnDisk {
 
         /** Adds the file's facts to a status. */
         public ObjectNode describe(ObjectNode status) {
@@ -25,8 +25,8 @@ public sealed interface CopyState {
     }
 
     /** The order has replaced or deleted the volume. A restoration of the cluster can bring it back, and must not repeat that. */
-    record Executed() implements CopyState {}
+    record Executed() implements CopyOnDisk {}
 
     /** The order has installed the volume, which then stayed on its old node. So the content here is stale. */
-    record Abandoned() implements CopyState {}
+    record Abandoned() implements CopyOnDisk {}
 }
