@@ -1,6 +1,7 @@
 package dev.troupe.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -17,6 +18,8 @@ import dev.troupe.storage.adapter.LoopImages;
 import dev.troupe.storage.adapter.PoolFormat;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.awaitility.Awaitility;
@@ -85,15 +89,16 @@ class ITDatabaseCopies {
                  'unit': 'db', 'unitSize': 2, 'intervalSeconds': %2$d}""".formatted(volume, interval));
     }
 
-    private Path look(VolumeCopy copy) throws IOException {
+    private Path file(VolumeCopy copy) {
         Path copies = folder.resolve(copy.node()).resolve(ImagePaths.BTRFS_POOL).resolve("copies");
+        return ImagePaths.in(
+                copies.resolve(copy.name()),
+                "" + copy.contentTime().orElseThrow().toEpochMilli());
+    }
+
+    private Path look(VolumeCopy copy) throws IOException {
         Path target = Files.createDirectory(folder.resolve("look-" + copy.name()));
-        new LoopImages()
-                .mount(
-                        ImagePaths.in(
-                                copies.resolve(copy.name()),
-                                "" + copy.contentTime().orElseThrow().toEpochMilli()),
-                        target);
+        new LoopImages().mount(file(copy), target);
         return target;
     }
 
@@ -127,6 +132,40 @@ class ITDatabaseCopies {
         long rows = Files.size(look(nodes.copy("pv")).resolve("rows"));
         assertThat(Files.size(look(nodes.copy("log")).resolve("rows"))).isBetween(rows, rows + 1);
         assertThat(commands).isEqualTo(purpose == Purpose.STANDBY ? List.of() : List.of("--freeze", "--unfreeze"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void twoDevicesShowOneInstant(boolean isPooled) throws Exception {
+        nodes = new CopyingNodes(folder, VolumeForm.BLOCK, isPooled);
+        pod = UUID.randomUUID().toString();
+        data = nodes.mount("n1", pod);
+        Path freezer = Path.of("/sys/fs/cgroup/freezer");
+        Path cgroup = Files.createDirectory(
+                Files.exists(freezer) ? freezer.resolve("pod" + pod) : freezer.resolveSibling("pod" + pod));
+        Process writer = new ProcessBuilder(
+                        "sh", "-c", """
+                echo $$ >$0/cgroup.procs; n=0
+                while n=$((n + 1)); do printf %09d $n >$1; printf %09d $n >$2; done""", cgroup.toString(), addLog(true).toString(), data.toString())
+                .start();
+        try {
+            Awaitility.await().ignoreExceptions().until(() -> counter(data) > 0);
+            orderMember("pv", Purpose.SNAPSHOT, "n1", 0);
+            assertThat(orderMember("log", Purpose.SNAPSHOT, "n1", 0).message()).isEmpty();
+
+            int rows = counter(file(nodes.copy("pv")));
+            assertThat(counter(file(nodes.copy("log")))).isBetween(rows, rows + 1);
+            Awaitility.await().until(() -> counter(data) > rows);
+        } finally {
+            writer.destroyForcibly().waitFor();
+            Files.delete(cgroup);
+        }
+    }
+
+    private static int counter(Path device) throws IOException {
+        try (InputStream in = Files.newInputStream(device)) {
+            return Integer.parseInt(new String(in.readNBytes(9), StandardCharsets.US_ASCII));
+        }
     }
 
     @Test
@@ -268,6 +307,27 @@ class ITDatabaseCopies {
         nodes.cutAfterBytes = Long.MAX_VALUE;
         nodes.on("n2").copies().reclaim();
         assertThat(nodes.copy("standby").phase()).isEqualTo(Phase.LOST);
+    }
+
+    @Test
+    void aDiskThatFillsUpCompletelyLosesNoFlushedData() throws IOException {
+        Path disk = Files.createDirectory(folder.resolve("n1"));
+        new LinuxMounts().mountTmpfs(disk, 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
+        start(true);
+        byte[] rows = write(data.resolve("rows"), 10);
+        nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}");
+        Subprocess.run("cp", "/dev/zero", disk.resolve("filler").toString());
+
+        assertThatIOException().isThrownBy(() -> write(data.resolve("more"), 30));
+        Subprocess.run(
+                "sync", "--file-system", disk.resolve(ImagePaths.BTRFS_POOL).toString());
+        Files.delete(disk.resolve("filler"));
+        nodes.unmount("n1", pod);
+
+        Path again = nodes.mount("n1", "next");
+        assertThat(again.resolve("rows")).hasBinaryContent(rows);
+        write(again.resolve("more"), 30);
+        assertThat(look(nodes.copy("snapshot")).resolve("rows")).hasBinaryContent(rows);
     }
 
     @Test

@@ -15,9 +15,26 @@ import java.util.stream.Stream;
 
 /** The programs that copy volumes. All block for as long as their work takes. */
 public final class CopyPrograms {
+    private static final String FREEZE = """
+            freeze() { LC_ALL=C fsfreeze -f "$1"; }
+            thaw() { fsfreeze -u "$1"; }
+            """;
+
+    /** For control groups of both versions. The kernel stops their processes some time after it is asked to. */
+    private static final String PAUSE = """
+            cd "$1" || exit
+            ask() { if [ -e cgroup.freeze ]; then echo $1 >cgroup.freeze; else echo $2 >freezer.state; fi; }
+            thaw() { ask 0 THAWED; }
+            freeze() {
+              ask 1 FROZEN || return
+              for _ in $(seq 300); do grep -qsx -e 'frozen 1' -e FROZEN cgroup.events freezer.state && return; sleep 0.01; done
+              thaw; echo its processes do not stop; false
+            }
+            """;
+
     /** The shell also thaws if this process dies, because its input ends then. */
-    private static final String FREEZE =
-            "trap '' HUP INT TERM PIPE; LC_ALL=C fsfreeze -f \"$1\" || exit; echo frozen; read -r _; fsfreeze -u \"$1\"";
+    private static final String HOLD =
+            "trap '' HUP INT TERM PIPE; freeze \"$1\" || exit; echo frozen; read -r _; thaw \"$1\"";
 
     private static final List<String> TAR =
             List.of("tar", "--sparse", "--numeric-owner", "--acls", "--xattrs", "--xattrs-include=*");
@@ -63,7 +80,28 @@ public final class CopyPrograms {
 
     /** Flushes a file system, and lets its writers wait. One that a pod has frozen is left to that pod. */
     public static Hold freeze(Path folder) throws IOException {
-        Process shell = Programs.local("sh", "-c", FREEZE, "sh", folder.toString())
+        return hold(FREEZE, folder);
+    }
+
+    /** Stops the processes of a control group, which notice only the time. */
+    public static Hold pause(Path cgroup) throws IOException {
+        return hold(PAUSE, cgroup);
+    }
+
+    /** Empty for a pod that has not started. Groups of other pods may vanish during the search, which makes it complain. */
+    public static List<Path> cgroups(String podUid) throws IOException {
+        Path freezer = Path.of("/sys/fs/cgroup/freezer");
+        String root = Files.exists(freezer) ? freezer.toString() : "/sys/fs/cgroup";
+        String name = "*pod" + podUid.replace('-', '?') + "*";
+        return Subprocess.run("find", root, "-type", "d", "-name", name, "-prune")
+                .output()
+                .lines()
+                .map(Path::of)
+                .toList();
+    }
+
+    private static Hold hold(String functions, Path folder) throws IOException {
+        Process shell = Programs.local("sh", "-c", functions + HOLD, "sh", folder.toString())
                 .redirectErrorStream(true)
                 .start();
         BufferedReader output = shell.inputReader(StandardCharsets.UTF_8);

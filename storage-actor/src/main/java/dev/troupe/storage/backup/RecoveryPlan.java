@@ -57,6 +57,13 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
         if (lost.stream().anyMatch(other -> content(other) != Phase.LOST)) {
             return await("it is not known yet whether the other volumes of its pods are lost");
         }
+        if (plan.home(subject).filter(home -> !home.isFenced()).isPresent()
+                && plan.group().stream()
+                        .filter(other ->
+                                !lost.contains(other) && plan.home(other).equals(plan.home(subject)))
+                        .anyMatch(other -> other.local().policy().backup().isPresent())) {
+            return await("its node still has another volume of its pods, which would not match a copy of this one");
+        }
         for (VolumeCopy copy : lost.stream().flatMap(this::standbys).toList()) {
             // A node reports the true age of its copy before it reports that the source is gone.
             if (copy.message().isEmpty()

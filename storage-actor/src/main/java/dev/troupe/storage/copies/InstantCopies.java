@@ -140,10 +140,16 @@ record InstantCopies(
                         && Files.isDirectory(use.getValue()))
                 .map(Map.Entry::getValue)
                 .toList();
+        List<Job> devices = inUse.keySet().stream()
+                .filter(job -> job.copy().form() == VolumeForm.BLOCK)
+                .toList();
+        List<Path> writers = jobs.size() > 1 ? writers(devices) : List.of();
         long version = Math.max(clock.millis(), newest + 1);
         long start = System.nanoTime();
         long pauseMillis;
-        try (Hold _ = all(frozen, CopyPrograms::freeze)) {
+        try (Hold _ = all(writers, CopyPrograms::pause);
+                Hold _ = all(frozen, CopyPrograms::freeze)) {
+            flush(devices.stream().map(inUse::get).toList(), writers.isEmpty() ? 0 : 1);
             for (Job job : jobs) {
                 copy(job, inUse.containsKey(job) && !frozen.contains(inUse.get(job)));
             }
@@ -151,6 +157,19 @@ record InstantCopies(
             pauseMillis = charge(inUse.keySet(), Duration.ofNanos(System.nanoTime() - start));
         }
         return new Taken(version, pauseMillis);
+    }
+
+    /** The control groups to pause, because a device cannot be frozen. One device that is copied in an instant needs none. */
+    private List<Path> writers(List<Job> devices) throws IOException {
+        Set<Path> cgroups = new HashSet<>();
+        for (Job job : devices) {
+            if (devices.size() > 1 || job.way() == Way.COMPARISON) {
+                for (String pod : volumes.pods(job.copy().sourceVolume())) {
+                    cgroups.addAll(CopyPrograms.cgroups(pod));
+                }
+            }
+        }
+        return List.copyOf(cgroups);
     }
 
     private static void flush(Collection<Path> inUse, int maxRounds) throws IOException {

@@ -325,6 +325,27 @@ class VolumeBackupControllerTest {
     }
 
     @Test
+    void noVolumeIsRestoredBesideOneThatHasSurvived() {
+        secondVolume();
+        annotate(VOLUME, VolumeHome.IN_DOUBT, "restore");
+        start();
+        awaitLive("FORMER w1");
+        report(live().getFirst(), "phase", "Lost");
+        awaitWaiting("still has another volume");
+    }
+
+    @Test
+    void aDirectoryIsBackedUpApartFromAVolumeThatCanBeFrozen() {
+        secondVolume();
+        cluster.edit(
+                VOLUME,
+                tree -> tree.withObject("/spec/csi/volumeAttributes")
+                        .put("local.troupe.dev/size-limit", "file-system"));
+        start();
+        await().untilAsserted(() -> assertThat(live()).map(VolumeCopy::unit).containsExactly("", ""));
+    }
+
+    @Test
     void noVolumeIsBackedUpAloneWhileAnotherOfItsPodIsRestored() {
         secondVolume();
         start();

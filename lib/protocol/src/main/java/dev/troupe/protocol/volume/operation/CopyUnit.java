@@ -7,6 +7,7 @@ import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.time.Duration;
 import java.util.Collections;
@@ -24,7 +25,8 @@ import java.util.function.Function;
 public record CopyUnit(List<String> volumes, List<String> hostnames, Duration interval) {
 
     /**
-     * Empty if the claim gets no copy. Volumes that have no content, or are on another node, are no members.
+     * Empty if the claim gets no copy. Volumes that have no content, or are on another node, are no members. Directories
+     * form a unit of their own: the others would stay frozen while they are read, and get no copy while they are written.
      *
      * @param group see {@link ClaimUsers#lastGroup}
      * @param wanted the interval of a claim; empty if it gets no copy
@@ -38,6 +40,7 @@ public record CopyUnit(List<String> volumes, List<String> hostnames, Duration in
         TreeMap<String, Duration> members = new TreeMap<>();
         for (LocalClaim other : group.size() > 1 && isSupported(nodes) ? group : List.of(claim)) {
             if (VolumeHome.hostnames(other.volume().view()).equals(home)
+                    && (other.form() == VolumeForm.DIRECTORY) == (claim.form() == VolumeForm.DIRECTORY)
                     && !VolumeContent.of(other.volume().view()).equals(VolumeContent.NEW)) {
                 wanted.apply(other).ifPresent(interval -> members.put(other.volumeName(), interval));
             }
