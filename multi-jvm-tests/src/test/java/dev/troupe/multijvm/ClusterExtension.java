@@ -57,7 +57,9 @@ public final class ClusterExtension implements ParameterResolver {
     private record Started(ClusterUnderTest cluster, AutoCloseable owner) implements AutoCloseable {
         @Override
         public void close() throws Exception {
-            owner.close();
+            try (owner) {
+                cluster.requireRest();
+            }
         }
     }
 
@@ -69,7 +71,7 @@ public final class ClusterExtension implements ParameterResolver {
                         ClusterUnderTest.on(withDisks.root(), 3, "embedded").started(), withDisks);
             }
             ClusterUnderTest cluster = ClusterUnderTest.start(shape == OwnCluster.Shape.TWO_WORKERS ? 3 : 1, 1);
-            return new Started(cluster, cluster);
+            return new Started(cluster, cluster::remove);
         } catch (IOException e) {
             throw new IllegalStateException("cannot start a cluster", e);
         }

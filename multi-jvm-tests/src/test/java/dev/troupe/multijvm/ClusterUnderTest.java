@@ -88,7 +88,7 @@ public final class ClusterUnderTest implements AutoCloseable {
             loadImages();
             return this;
         } catch (IOException | RuntimeException failure) {
-            close();
+            remove();
             throw failure;
         }
     }
@@ -215,8 +215,20 @@ public final class ClusterUnderTest implements AutoCloseable {
         return root.resolve(nodeName()).resolve("node.log");
     }
 
+    void requireRest() {
+        ClusterAtRest.check(this, cluster.nodes());
+    }
+
     @Override
     public void close() {
+        try {
+            requireRest();
+        } finally {
+            remove();
+        }
+    }
+
+    void remove() {
         cluster.down();
         TestLogs.keep("cluster", root);
         cluster.purge();

@@ -83,6 +83,9 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     private boolean changedInPause;
     private int failures;
 
+    /** A difference that its patch has not removed must not keep the node from starting. */
+    private ObjectNode lastPatch = Json.object();
+
     /** Messages of this actor. */
     sealed interface Command {}
 
@@ -316,10 +319,11 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         ObjectNode desired = NodeStatusPlan.status(facts, current, now);
         ExtendedResources.addTo(desired, tree, extended);
         ObjectNode patch = NodeStatusPlan.patch(current, desired);
+        if (view.isWorking() && !patch.has("conditions") && (patch.isEmpty() || patch.equals(lastPatch))) {
+            ready.complete(node.revision());
+        }
+        lastPatch = patch;
         if (patch.isEmpty()) {
-            if (view.isWorking()) {
-                ready.complete(node.revision());
-            }
             again(view.awaitsNetworkPlugin() ? PLUGIN_LOOKS : interval);
             return;
         }

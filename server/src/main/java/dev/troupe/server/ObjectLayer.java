@@ -15,6 +15,7 @@ import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberRemoval;
 import dev.troupe.cluster.membership.MemberVersions;
 import dev.troupe.controller.CountingClient;
+import dev.troupe.controller.FutileWrites;
 import dev.troupe.controller.LimitedWrites;
 import dev.troupe.controllermanager.ClusterSingletons;
 import dev.troupe.controllermanager.KindRegistry;
@@ -137,7 +138,7 @@ public record ObjectLayer(
                 new ObjectEventRecorder(authorizer.check(limited, EventRecorder.NONE), clock, node.name());
         HookTable hooks = AdmissionChain.hooks(objects, feed, kinds, access.authorizer());
         ObjectClient admitted = admitted(limited, feed, kinds, config, hooks, clock);
-        context.complete(authorizer.context(new CountingClient(admitted), events));
+        context.complete(authorizer.context(new FutileWrites(new CountingClient(admitted), clock), events));
         return new ObjectLayer(
                 persistence,
                 kinds,

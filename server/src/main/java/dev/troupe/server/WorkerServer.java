@@ -6,6 +6,7 @@ import dev.troupe.certificates.rotation.CaRotationAgent;
 import dev.troupe.cluster.membership.NodeTlsContext;
 import dev.troupe.cluster.membership.Watchdog;
 import dev.troupe.controller.CountingClient;
+import dev.troupe.controller.FutileWrites;
 import dev.troupe.kubeletapi.NodeAccessSettings;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.node.remote.CertificateRenewal;
@@ -107,7 +108,14 @@ public final class WorkerServer {
         new CaRotationAgent(node.name(), part, feed, control.objects(), clock).start(system.getWhenTerminated());
         ObjectEventRecorder events = new ObjectEventRecorder(control.objects(), clock, node.name());
         NodeAgentHandle agent = StartStep.run(() -> nodeRuntime.startAgent(
-                system, endpoint, Optional.empty(), new CountingClient(control.objects()), feed, events, lease, clock));
+                system,
+                endpoint,
+                Optional.empty(),
+                new FutileWrites(new CountingClient(control.objects()), clock),
+                feed,
+                events,
+                lease,
+                clock));
         LOG.info("{} is a worker of the control nodes {}", node.name(), config.getStringList("troupe.worker.servers"));
         ReadyFile.writeWhenReady(node, feed, agent);
         return new WorkerServer(system);

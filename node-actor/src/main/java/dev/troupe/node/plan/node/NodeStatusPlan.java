@@ -176,13 +176,18 @@ public final class NodeStatusPlan {
             return images;
         }
         for (ImageFacts image : storage.images()) {
+            if (image.digests().isEmpty() && image.tags().isEmpty()) {
+                continue; // its tag has moved on, so no pod can ask for it
+            }
             ObjectNode told = images.addObject();
             ArrayNode names = told.putArray("names");
             Stream.concat(image.digests().stream(), image.tags().stream())
                     .limit(MOST_NAMES_OF_AN_IMAGE)
                     .forEach(names::add);
             // Parsed, so that it has the type of a stored number: another type would look like a change.
-            told.set("sizeBytes", Json.read(Long.toString(image.sizeBytes())));
+            if (image.sizeBytes() > 0) {
+                told.set("sizeBytes", Json.read(Long.toString(image.sizeBytes())));
+            }
         }
         return images;
     }

@@ -166,7 +166,8 @@ class NodeStatusPlanTest {
         RuntimeStatus ready = new RuntimeStatus(READY, READY);
         List<String> tags = List.of("r/a:1", "r/a:2", "r/a:3", "r/a:4", "r/a:5");
         ImageFacts image = new ImageFacts("sha256:1", tags, List.of("r/a@sha256:2"), 7, 0L, "", false);
-        NodeFacts looked = facts(ready, 0, new NodeFacts.Storage(true, List.of(), List.of(image)));
+        ImageFacts nameless = new ImageFacts("sha256:3", List.of(), List.of(), 7, 0L, "", false);
+        NodeFacts looked = facts(ready, 0, new NodeFacts.Storage(true, List.of(), List.of(image, nameless)));
 
         ObjectNode status = NodeStatusPlan.status(looked, Json.object(), Scene.NOW);
 
