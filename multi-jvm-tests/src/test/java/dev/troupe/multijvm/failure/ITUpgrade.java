@@ -12,6 +12,7 @@ import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.multijvm.SeveralNodes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,33 @@ class ITUpgrade {
                     .contains("the upgrade is not complete: these nodes do not run the installed version: node-2");
             kubectl.run("scale", "deployment/pages", "--replicas=6");
             kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
+            movesAVolumeBetweenVersions(kubectl, new CommandLineOfTroupe(directory));
+        }
+    }
+
+    private static void movesAVolumeBetweenVersions(Kubectl kubectl, CommandLineOfTroupe troupe) {
+        kubectl.apply("""
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: db}
+                spec:
+                  selector: {matchLabels: {app: db}}
+                  template:
+                    metadata: {labels: {app: db}}
+                    spec:
+                      terminationGracePeriodSeconds: 1
+                      containers: [{name: c, image: busybox:1.37, command: [sleep, "3600"], volumeMounts: [{name: data, mountPath: /data}]}]
+                  volumeClaimTemplates:
+                  - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 64Mi}}}}
+                """);
+        for (String node : List.of("node-1", "node-2", "node-3")) {
+            kubectl.run("rollout", "status", "statefulset/db", "--timeout=150s");
+            String sum = kubectl.run(
+                    "exec", "db-0", "--", "sh", "-c", "head -c 10000000 /dev/urandom >>/data/rows; md5sum /data/rows");
+            troupe.run("volume", "move", "data-db-0", "--to", node);
+            kubectl.run("wait", "pod/db-0", "--for=condition=Ready", "--timeout=150s");
+            assertThat(kubectl.run("exec", "db-0", "--", "md5sum", "/data/rows"))
+                    .isEqualTo(sum);
         }
     }
 }
