@@ -82,7 +82,7 @@ final class ClaimExpansionTest {
                 .asString()
                 .contains("size-limit]: is ignored");
         assertThat(warnings("local", "ReadWriteOnce", "none")).isEmpty();
-        assertThat(warnings("fixed", "ReadWriteMany", "off")).isEmpty();
+        assertThat(warnings("fixed", "ReadWriteMany", "none")).isEmpty();
     }
 
     @Test

@@ -156,6 +156,21 @@ class LostNodePodsTest extends LifecycleHarness {
     }
 
     @Test
+    void anOlderAgentIsNotTrustedToKnowDays() {
+        cluster.edit(
+                NODE,
+                node -> node.withObject("/status").putArray("declaredFeatures").add("TroupeClusterVersion4"));
+        cluster.create(replica("days", "node-1")
+                .annotation(StopAfter.ANNOTATION, "0d")
+                .annotation(ExclusivePods.ANNOTATION, "true"));
+        cluster.create(replica("seconds", "node-1").annotation(StopAfter.ANNOTATION, "0s"));
+        lose("node-1");
+        fenced.put("node-1", clock.instant());
+        pass(60);
+        assertThat(pods()).contains("days").doesNotContain("seconds");
+    }
+
+    @Test
     void aRestartGraceDelaysTheReplacement() {
         cluster.create(replica("once", "node-1").annotation(ExclusivePods.ANNOTATION, "true"));
         cluster.edit(NODE, node -> node.withObject("/metadata/annotations").put(RestartGrace.ANNOTATION, "2m0s@now"));

@@ -21,16 +21,9 @@ public record StopAfter(@Nullable Duration time) {
 
     /** Empty if the text breaks the {@link #RULE}. */
     public static Optional<StopAfter> parse(String text) {
-        if (text.equals("never")) {
-            return Optional.of(NEVER);
-        }
-        try {
-            return Optional.of(GoDuration.parse(text))
-                    .filter(time -> !time.isNegative())
-                    .map(StopAfter::new);
-        } catch (IllegalArgumentException noDuration) {
-            return Optional.empty();
-        }
+        return text.equals("never")
+                ? Optional.of(NEVER)
+                : TroupeAnnotations.time(text).map(StopAfter::new);
     }
 
     /** The value of the annotation. */

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 final class LogArchiveTest {
@@ -236,9 +238,10 @@ final class LogArchiveTest {
         assertThat(node.find(WEB, "")).containsExactly("former", "present");
     }
 
-    @Test
-    void keepsNothingOfANamespaceThatOptsOut() throws IOException {
-        node.namespace("shop", "false");
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "False", "never"})
+    void keepsNothingOfANamespaceThatOptsOut(String value) throws IOException {
+        node.namespace("shop", value);
         removed("a", line(1, "secret"));
         node.settle(ROOMY);
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
@@ -84,10 +85,7 @@ final class MovablePods {
                         && pod.priority() < CRITICAL_PRIORITY
                         // Its claims hold their devices until it has ended, so a new place cannot be foreseen.
                         && !PodResourceClaims.mayExist(pod.object())
-                        && !pod.object()
-                                .asPod()
-                                .metadata()
-                                .annotation(ANNOTATION)
+                        && !TroupeAnnotations.value(pod.object().metadata(), ANNOTATION)
                                 .equals("false")
                         && pod.object().asPod().spec().volumes().stream()
                                 .allMatch(volume -> PORTABLE.contains(volume.type()))

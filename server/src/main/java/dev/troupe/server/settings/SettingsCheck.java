@@ -5,12 +5,12 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import dev.troupe.api.Warnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -121,13 +121,13 @@ public final class SettingsCheck {
                 OPEN.stream().map(open -> open + '.' + last));
         return known.map(name -> Map.entry(name, nearness(path, name)))
                 .min(Map.Entry.<String, Integer>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .filter(nearest -> !ofPekko || distance(path, nearest.getKey()) <= SLIP)
+                .filter(nearest -> !ofPekko || Warnings.distance(path, nearest.getKey()) <= SLIP)
                 .map(nearest -> " is no setting and has no effect; the nearest is " + nearest.getKey());
     }
 
     /** Lower for a likelier name: first slips, then the same name in another object, then all others. */
     private static int nearness(String given, String known) {
-        int distance = distance(given, known);
+        int distance = Warnings.distance(given, known);
         if (distance <= SLIP) {
             return distance;
         }
@@ -137,21 +137,6 @@ public final class SettingsCheck {
         boolean moved =
                 known.startsWith(OWN + '.') && known.endsWith('.' + given.substring(given.lastIndexOf('.') + 1));
         return moved ? distance : distance + FAR;
-    }
-
-    /** Levenshtein's. */
-    private static int distance(String a, String b) {
-        int[] row = IntStream.rangeClosed(0, b.length()).toArray();
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int replaced = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[b.length()];
     }
 
     private Optional<String> ofValue(Config settings, String path, String place) {

@@ -3,6 +3,7 @@ package dev.troupe.service.dns;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
@@ -69,7 +70,7 @@ public final class DnsConfigMaps {
     }
 
     private boolean isOurs(String name, JsonNode map) {
-        return switch (ObjectMetaView.of(map).annotation(ANNOTATION)) {
+        return switch (TroupeAnnotations.value(ObjectMetaView.of(map), ANNOTATION)) {
             case "true" -> true;
             case "false" -> false;
             default ->

@@ -1,6 +1,7 @@
 package dev.troupe.storage.operation;
 
 import dev.troupe.api.Resources;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -104,6 +105,6 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
     }
 
     private String restoresAll() {
-        return operation.object().metadata().annotation(VolumeOperation.RESTORE_ALL);
+        return TroupeAnnotations.value(operation.object().metadata(), VolumeOperation.RESTORE_ALL);
     }
 }

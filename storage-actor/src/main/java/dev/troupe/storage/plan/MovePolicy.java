@@ -1,6 +1,7 @@
 package dev.troupe.storage.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public enum MovePolicy {
     /** Empty if the object has no such annotation. An unknown value selects the safe policy. */
     public static Optional<MovePolicy> of(JsonNode object) {
         return Optional.ofNullable(ObjectMetaView.of(object).annotations().get(ANNOTATION))
-                .map(value -> switch (value) {
+                .map(value -> switch (TroupeAnnotations.parse(ANNOTATION, value).orElse("")) {
                     case "pods-deleted" -> PODS_DELETED;
                     case "always" -> ALWAYS;
                     default -> UNMOUNTED;

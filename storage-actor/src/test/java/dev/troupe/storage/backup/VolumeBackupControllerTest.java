@@ -350,7 +350,7 @@ class VolumeBackupControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Off, 1h, 1", "1w, 1h, 1", "'', 1h, 1", "daily, off, 24", "daily, weekly, 24"})
+    @CsvSource({"Of, 1h, 1", "1w, 1h, 1", "'', 1h, 1", "daily, off, 24", "daily, weekly, 24"})
     void aMistypedIntervalStillGivesBackups(String ofClaim, String ofClass, int hours) {
         policy(ofClaim);
         annotate(ResourceKey.clusterScoped(Resources.STORAGE_CLASSES, "standard"), VolumePolicy.BACKUP, ofClass);

@@ -36,6 +36,7 @@ public final class ObjectWarnings {
         List<String> warnings = new ArrayList<>();
         rules.create(object, warnings);
         rules.content(object, warnings);
+        new AnnotationWarnings(warnings).check(kind, object);
         return warnings;
     }
 
@@ -45,6 +46,7 @@ public final class ObjectWarnings {
         List<String> warnings = new ArrayList<>();
         rules.update(old, next, warnings);
         rules.content(next, warnings);
+        new AnnotationWarnings(warnings).check(kind, next);
         return warnings;
     }
 

@@ -46,7 +46,9 @@ public enum ClusterFeature {
     VOLUME_COPIES(4),
 
     /** Copying and replacing the volumes of a pod together, and the pool as the default. */
-    VOLUME_UNITS(5);
+    VOLUME_UNITS(5),
+    /** Days in the time of an exclusive pod. An older node never stops such a pod. */
+    STOP_AFTER_DAYS(5);
 
     private final int since;
 

@@ -53,10 +53,12 @@ public final class ExclusivePods {
 
     /** The time without a lease after which the pod has certainly been stopped; empty if it may still run. */
     public static Optional<Duration> certainlyStoppedAfter(StoredObject pod, ChangeFeed feed) {
-        boolean understood = pod.metadata().annotation(ANNOTATION).equals("true")
+        boolean hasDays = pod.metadata().annotation(StopAfter.ANNOTATION).contains("d");
+        ClusterFeature needed = hasDays ? ClusterFeature.STOP_AFTER_DAYS : ClusterFeature.STOP_AFTER;
+        boolean understood = (!hasDays && pod.metadata().annotation(ANNOTATION).equals("true"))
                 || feed.find(ResourceKey.clusterScoped(
                                 Resources.NODES, pod.header().nodeName()))
-                        .filter(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.STOP_AFTER))
+                        .filter(node -> ClusterVersion.of(node.asNode()).has(needed))
                         .isPresent();
         return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
     }

@@ -2,7 +2,6 @@ package dev.troupe.protocol.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +32,6 @@ public final class LocalVolumes {
                 warnings.add("spec.accessModes: a volume of the class \"" + storageClass.name()
                         + "\" is on one node, so all its pods must run there, in spite of " + mode);
             }
-        }
-        String limit = ObjectMetaView.of(claim).annotation(SizeLimit.KEY);
-        if (!limit.isEmpty() && SizeLimit.find(limit).isEmpty()) {
-            warnings.add("metadata.annotations[" + SizeLimit.KEY
-                    + "]: is ignored, because it is neither \"file-system\" nor \"none\"");
         }
         return warnings;
     }

@@ -1,6 +1,6 @@
 package dev.troupe.protocol.volume;
 
-import java.util.Arrays;
+import dev.troupe.api.TroupeAnnotations;
 import java.util.Optional;
 
 /** How a node limits the size of volumes of the built-in provisioner. */
@@ -31,6 +31,6 @@ public enum SizeLimit {
 
     /** Empty for an unknown or missing value. */
     public static Optional<SizeLimit> find(String text) {
-        return Arrays.stream(values()).filter(limit -> limit.text.equals(text)).findFirst();
+        return TroupeAnnotations.parse(KEY, text).map(word -> word.equals(NONE.text) ? NONE : FILE_SYSTEM);
     }
 }

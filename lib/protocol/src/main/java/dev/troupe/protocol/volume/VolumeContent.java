@@ -1,6 +1,7 @@
 package dev.troupe.protocol.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +27,7 @@ public final class VolumeContent {
 
     /** What a PersistentVolume records; empty for nothing. */
     public static String of(JsonNode volume) {
-        return ObjectMetaView.of(volume).annotation(KEY);
+        return TroupeAnnotations.value(ObjectMetaView.of(volume), KEY);
     }
 
     /** The annotation of a Node that reports a volume. Its value is the volume's name. */

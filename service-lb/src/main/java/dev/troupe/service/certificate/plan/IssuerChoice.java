@@ -1,5 +1,6 @@
 package dev.troupe.service.certificate.plan;
 
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.IngressCertificates;
 
@@ -20,7 +21,8 @@ public enum IssuerChoice {
 
     /** @param certManager whether that is installed */
     static IssuerChoice of(ObjectMetaView metadata, boolean certManager) {
-        return switch (metadata.annotation(ANNOTATION)) {
+        String text = metadata.annotation(ANNOTATION);
+        return switch (TroupeAnnotations.parse(ANNOTATION, text).orElse(text)) {
             case "" -> ofCertManager(metadata, certManager);
             case "none" -> NONE;
             case "auto" -> AUTO;

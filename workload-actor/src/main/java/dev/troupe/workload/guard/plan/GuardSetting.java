@@ -1,6 +1,6 @@
 package dev.troupe.workload.guard.plan;
 
-import dev.troupe.api.GoDuration;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,8 +17,6 @@ public record GuardSetting(String value, @Nullable Duration window) {
     /** Helm waits for five minutes by default, and a rollout must fit in too. */
     private static final Duration USUAL = Duration.ofMinutes(2);
 
-    private static final Duration SHORTEST = Duration.ofSeconds(30);
-    private static final Duration LONGEST = Duration.ofHours(24);
     private static final int LONGEST_VALUE = 40;
 
     /** The annotation's value; empty if the object has none. */
@@ -28,27 +26,18 @@ public record GuardSetting(String value, @Nullable Duration window) {
 
     /** Whether the object opts out. */
     public static boolean isOff(StoredObject object) {
-        return valueOf(object).equals("false");
+        return TroupeAnnotations.value(object.metadata(), ANNOTATION).equals("false");
     }
 
     /** Empty if the value asks for no guard. */
     public static Optional<GuardSetting> of(String value) {
-        if (value.isEmpty() || value.equals("false")) {
+        String parsed = TroupeAnnotations.parse(ANNOTATION, value).orElse("");
+        if (value.isEmpty() || parsed.equals("false")) {
             return Optional.empty();
         }
-        return Optional.of(
-                value.length() > LONGEST_VALUE
-                        ? new GuardSetting(value.substring(0, LONGEST_VALUE), null)
-                        : new GuardSetting(value, value.equals("true") ? USUAL : parse(value)));
-    }
-
-    private static @Nullable Duration parse(String value) {
-        try {
-            Duration window = GoDuration.parse(value);
-            return window.compareTo(SHORTEST) < 0 || window.compareTo(LONGEST) > 0 ? null : window;
-        } catch (IllegalArgumentException _) {
-            return null;
-        }
+        Duration window =
+                parsed.equals("true") ? USUAL : TroupeAnnotations.time(parsed).orElse(null);
+        return Optional.of(new GuardSetting(value.substring(0, Math.min(value.length(), LONGEST_VALUE)), window));
     }
 
     String complaint() {

@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
@@ -38,12 +39,15 @@ public final class ReloadRules {
 
     private static final int LONGEST_PATTERN = 253;
 
+    private final boolean restartsOnChange;
     private final Map<String, String> own;
     private final Map<String, String> selecting;
 
     /** @param reloaderRuns then Reloader's annotations are left to it */
     public ReloadRules(GuardedWorkload workload, boolean reloaderRuns) {
-        this.own = workload.object().metadata().annotations();
+        ObjectMetaView metadata = workload.object().metadata();
+        this.restartsOnChange = TroupeAnnotations.value(metadata, ANNOTATION).equals("true");
+        this.own = metadata.annotations();
         Map<String, String> ofPods = ObjectMetaView.of(workload.template()).annotations();
         this.selecting = reloaderRuns ? Map.of() : SELECTING.stream().anyMatch(own::containsKey) ? own : ofPods;
     }
@@ -57,7 +61,7 @@ public final class ReloadRules {
     }
 
     public boolean asksForAny() {
-        return isTrue(own, ANNOTATION) || SELECTING.stream().anyMatch(selecting::containsKey);
+        return restartsOnChange || SELECTING.stream().anyMatch(selecting::containsKey);
     }
 
     /** Whether it names objects of this resource, which its pods need not use. */
@@ -73,7 +77,7 @@ public final class ReloadRules {
                 || items(excluded).anyMatch(key.name()::equals)) {
             return false;
         }
-        boolean automatic = isTrue(own, ANNOTATION)
+        boolean automatic = restartsOnChange
                 || isTrue(selecting, RELOADER + "auto")
                 || isTrue(selecting, prefix(key.resource()) + "auto")
                 || (isTrue(selecting, RELOADER + "search")

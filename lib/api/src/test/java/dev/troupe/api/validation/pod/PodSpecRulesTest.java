@@ -88,7 +88,7 @@ class PodSpecRulesTest {
     void wantsANumberAsDeletionCost() {
         assertThat(podWith("/metadata/annotations", "{controller.kubernetes.io/pod-deletion-cost: '-10'}"))
                 .isEmpty();
-        for (String good : List.of("never", "0s", "1m30s")) {
+        for (String good : List.of("never", "0s", "1m30s", "1d")) {
             assertThat(podWith("/metadata/annotations", "{troupe.dev/stop-after: '" + good + "'}"))
                     .isEmpty();
         }
