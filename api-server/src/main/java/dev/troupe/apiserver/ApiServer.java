@@ -18,6 +18,7 @@ import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.object.WriteAudit;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -178,6 +179,10 @@ public final class ApiServer {
     /** The usage of all nodes, for the controllers of this JVM. */
     public ResourceMetrics metrics() {
         return metrics;
+    }
+
+    public WriteAudit audit() {
+        return auditor == null ? (request, _, objects) -> objects.write(request) : new AuditedWrites(auditor);
     }
 
     /** Custom and external metrics, for the controllers of this JVM. */

@@ -21,6 +21,7 @@ import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.network.NetworkPart;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ControlNodeCipher;
+import dev.troupe.protocol.object.WriteAudit;
 import dev.troupe.resource.ControllerActivator;
 import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.custom.DefinitionController;
@@ -61,7 +62,6 @@ import dev.troupe.storage.snapshot.SnapshotController;
 import dev.troupe.storage.snapshot.SnapshotScheduleController;
 import dev.troupe.workload.claim.DeviceTaintEviction;
 import dev.troupe.workload.claim.ResourceClaimController;
-import dev.troupe.workload.guard.RolloutGuard;
 import dev.troupe.workload.job.OrphanedJobPods;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -94,7 +94,8 @@ public final class SingletonTable {
             Controller.Context evictions,
             Supplier<Instant> lastCharge,
             ClusterHistory history,
-            CompletionStage<ResourceMetrics> metrics) {}
+            CompletionStage<ResourceMetrics> metrics,
+            CompletionStage<WriteAudit> audit) {}
 
     private final Config config;
     private final Kinds kinds;
@@ -149,7 +150,7 @@ public final class SingletonTable {
                 row("volume-snapshots", PLANS, SnapshotController::create).since(ClusterFeature.VOLUME_COPIES),
                 row("snapshot-schedules", CLUSTER_ONLY, SnapshotScheduleController::create)
                         .since(ClusterFeature.VOLUME_COPIES),
-                row("rollout-guard", CLUSTER_ONLY, context -> RolloutGuard.create(context, new NodeGuardPorts(node())))
+                row("rollout-guard", CLUSTER_ONLY, context -> new NodeGuardPorts(node()).guard(context, kinds))
                         .since(ClusterFeature.ROLLOUT_GUARD),
                 row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
                 row(

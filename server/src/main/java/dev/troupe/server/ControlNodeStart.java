@@ -293,6 +293,7 @@ final class ControlNodeStart {
         ApiServer api = StartStep.await(starting.toCompletableFuture());
         layer.metrics().complete(api.metrics());
         layer.adapters().complete(api.adapters());
+        layer.audit().complete(api.audit());
         system.systemActorOf(
                 Behaviors.supervise(api.apiServiceChecks()).onFailure(BackOff.USUAL.restart()),
                 "api-service-checks",

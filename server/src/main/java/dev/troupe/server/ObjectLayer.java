@@ -32,6 +32,7 @@ import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.network.ClusterNetworkSource;
 import dev.troupe.protocol.node.LocalNodeLease;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.WriteAudit;
 import dev.troupe.protocol.simulation.Planner;
 import dev.troupe.rbac.ComponentAuthorizer;
 import dev.troupe.resource.ObjectSharding;
@@ -71,6 +72,7 @@ import org.slf4j.LoggerFactory;
  * @param controllers the way for controllers and for this node's agent, and all else that they need
  * @param metrics to be completed when the API server runs: through it the controllers learn what nodes have measured
  * @param adapters likewise, for the metrics of add-ons
+ * @param audit likewise, for the audit log
  */
 public record ObjectLayer(
         Persistence persistence,
@@ -87,7 +89,8 @@ public record ObjectLayer(
         HookTable hooks,
         Controller.Context controllers,
         CompletableFuture<ResourceMetrics> metrics,
-        CompletableFuture<MetricAdapters> adapters) {
+        CompletableFuture<MetricAdapters> adapters,
+        CompletableFuture<WriteAudit> audit) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ObjectLayer.class);
 
@@ -153,7 +156,8 @@ public record ObjectLayer(
                 hooks,
                 context.join(),
                 metrics,
-                adapters);
+                adapters,
+                new CompletableFuture<>());
     }
 
     private static ObjectClient stored(ObjectSharding entities, Persistence persistence, AccessControl access) {
@@ -216,7 +220,8 @@ public record ObjectLayer(
                 componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()),
                 lastCharge,
                 persistence.history(),
-                metrics);
+                metrics,
+                audit);
         ClusterSingletons started = ClusterSingletons.start(
                 system,
                 SingletonTable.ofNode(config, kinds, node),

@@ -5,13 +5,13 @@ import dev.troupe.api.JsonEquality;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.OwnerReferenceView;
-import dev.troupe.history.undo.plan.Action;
-import dev.troupe.history.undo.plan.Derivation;
-import dev.troupe.history.undo.plan.Hazards;
-import dev.troupe.history.undo.plan.Note;
-import dev.troupe.history.undo.plan.Step;
-import dev.troupe.history.undo.plan.StepDependencies;
-import dev.troupe.history.undo.plan.UndoPlan;
+import dev.troupe.protocol.undo.plan.Action;
+import dev.troupe.protocol.undo.plan.Derivation;
+import dev.troupe.protocol.undo.plan.Hazards;
+import dev.troupe.protocol.undo.plan.Note;
+import dev.troupe.protocol.undo.plan.Step;
+import dev.troupe.protocol.undo.plan.StepDependencies;
+import dev.troupe.protocol.undo.plan.UndoPlan;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +68,9 @@ final class UndoDryRun {
                         step.key(),
                         "it is held back, because it needs " + needed.get().key()));
             } else {
-                (step.action() == Action.CREATE ? creation(step) : change(step)).ifPresent(steps::add);
+                (step.action() == Action.CREATE ? creation(step) : change(step))
+                        .map(RegainedAccess::named)
+                        .ifPresent(steps::add);
             }
         }
         return new UndoPlan(steps, notes);

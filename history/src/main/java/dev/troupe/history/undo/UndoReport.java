@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.history.undo.plan.DeclaredDifferences;
-import dev.troupe.history.undo.plan.Note;
-import dev.troupe.history.undo.plan.Step;
-import dev.troupe.history.undo.plan.UndoPlan;
-import dev.troupe.history.undo.plan.UndoSelection;
+import dev.troupe.protocol.undo.plan.DeclaredDifferences;
+import dev.troupe.protocol.undo.plan.Note;
+import dev.troupe.protocol.undo.plan.Step;
+import dev.troupe.protocol.undo.plan.UndoPlan;
+import dev.troupe.protocol.undo.plan.UndoSelection;
 import java.util.Locale;
 import java.util.Map;
 

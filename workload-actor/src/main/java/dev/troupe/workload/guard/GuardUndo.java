@@ -99,17 +99,27 @@ final class GuardUndo {
     }
 
     private GuardReversal.Writes plan(GuardHistory history) {
-        GuardReversal.Writes plan =
-                new GuardReversal(history, workload.key(), guard.good(), watched.change(), sentence.revision()).plan();
+        GuardReversal.Writes plan = new GuardReversal(
+                        history, workload.key(), guard.good(), watched.change(), sentence.revision())
+                .plan(this::isWithheld);
         for (Write write : plan.writes()) {
-            for (String verb : List.of("get", write.creates() ? "create" : "patch")) {
-                if (!ports.allows(author(), verb, write.key())) {
-                    throw new GuardReversal.Impossible("the author of the annotation " + GuardSetting.ANNOTATION
-                            + " may not " + verb + ' ' + write.key() + '.');
-                }
-            }
+            require("get", write.key());
+            require(write.creates() ? "create" : "patch", write.key());
         }
         return plan;
+    }
+
+    /** As in the history, only administrators get the former content of a Secret. */
+    private boolean isWithheld(ResourceKey secret) {
+        require("get", secret);
+        return !ports.allows(author(), "*", ResourceKey.clusterScoped("*.*", "*"));
+    }
+
+    private void require(String verb, ResourceKey key) {
+        if (!ports.allows(author(), verb, key)) {
+            throw new GuardReversal.Impossible(
+                    "the author of the annotation " + GuardSetting.ANNOTATION + " may not " + verb + ' ' + key + '.');
+        }
     }
 
     private UserInfo author() {

@@ -1,6 +1,5 @@
 package dev.troupe.workload.guard.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -8,6 +7,12 @@ import dev.troupe.api.Resources;
 import dev.troupe.engine.MergeDiff;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.undo.plan.Action;
+import dev.troupe.protocol.undo.plan.Note;
+import dev.troupe.protocol.undo.plan.ObjectVersion;
+import dev.troupe.protocol.undo.plan.Step;
+import dev.troupe.protocol.undo.plan.Timeline;
+import dev.troupe.protocol.undo.plan.UndoPlanner;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Finds the writes that take a change back. It can be repeated after any of them. */
+/** Chooses the versions from which {@link UndoPlanner} takes a change back. It can be repeated after any write. */
 public final class GuardReversal {
     private final GuardHistory history;
     private final ResourceKey workload;
@@ -57,6 +63,11 @@ public final class GuardReversal {
 
     /** @throws Impossible if the history lacks a version, or nothing can be put back */
     public Writes plan() {
+        return plan(_ -> false);
+    }
+
+    /** @param withheld whether the user may not read the former content of a Secret */
+    public Writes plan(Predicate<ResourceKey> withheld) {
         List<String> later = valuesSinceVerdict(workload, GuardReversal::template).stream()
                 .dropWhile(change.template()::equals)
                 .toList();
@@ -69,7 +80,7 @@ public final class GuardReversal {
             if (!old.getValue().equals(ConfigContent.ABSENT)
                     && !old.getValue().equals(change.configs().get(old.getKey()))) {
                 any = true;
-                config(old.getKey(), old.getValue()).ifPresent(writes::add);
+                config(old.getKey(), old.getValue(), withheld).ifPresent(writes::add);
             }
         }
         if (!any) {
@@ -90,7 +101,7 @@ public final class GuardReversal {
         return new Writes(writes, false);
     }
 
-    private Optional<Write> config(String name, String goodDigest) {
+    private Optional<Write> config(String name, String goodDigest, Predicate<ResourceKey> withheld) {
         ResourceKey key = ConfigContent.key(workload.namespace(), name);
         JournalEntry present = newest(key);
         String changed = change.configs().get(name); // null if the new template does not use it
@@ -102,7 +113,8 @@ public final class GuardReversal {
             return Optional.empty();
         }
         String text = ConfigContent.text(name);
-        if (key.resource().equals(Resources.SECRETS)
+        boolean secret = key.resource().equals(Resources.SECRETS);
+        if (secret
                 && history.back(key)
                         .takeWhile(JournalEntry::exists)
                         .map(GuardReversal::digest)
@@ -110,24 +122,31 @@ public final class GuardReversal {
             throw new Impossible("the earlier " + text + " was deleted, or the history no longer has it.");
         }
         StoredObject former = version(key, GuardReversal::digest, goodDigest, text);
-        if (!present.exists()) {
-            ObjectNode again = former.tree();
-            Json.child(again, "metadata").retain("name", "namespace", "labels", "annotations");
-            return Optional.of(new Write(key, true, again, former));
+        StoredObject bad = present.exists()
+                ? version(key, GuardReversal::digest, Objects.requireNonNull(changed), text)
+                : present.object();
+        List<ObjectVersion> versions = List.of(
+                ObjectVersion.of(former, true, secret && withheld.test(key)),
+                ObjectVersion.of(bad, present.exists(), false),
+                ObjectVersion.of(present.object(), present.exists(), false));
+        return UndoPlanner.reverseFirstChange(new Timeline(key, versions), note -> {
+                    if (note.type() == Note.Type.LOST) {
+                        throw new Impossible(text + " has changed, and " + note.message() + '.');
+                    }
+                })
+                .flatMap(step -> write(step, former, present.object()));
+    }
+
+    private static Optional<Write> write(Step step, StoredObject former, StoredObject present) {
+        if (step.action() == Action.CREATE) {
+            Json.child(step.wanted(), "metadata").remove(List.of("ownerReferences", "finalizers"));
+            return Optional.of(new Write(step.key(), true, step.wanted(), former));
         }
-        JsonNode bad = version(key, GuardReversal::digest, Objects.requireNonNull(changed), text)
-                .view();
-        ObjectNode patch = precondition(present.object());
-        for (String field : ConfigContent.FIELDS) {
-            JsonNode now = present.object().view().path(field);
-            ObjectNode back = MergeDiff.between(bad.path(field), former.view().path(field));
-            for (Map.Entry<String, JsonNode> entry : back.properties()) {
-                if (now.path(entry.getKey()).equals(bad.path(field).path(entry.getKey()))) {
-                    Json.child(patch, field).set(entry.getKey(), entry.getValue());
-                }
-            }
-        }
-        return patch.size() > 1 ? Optional.of(new Write(key, false, patch, former)) : Optional.empty();
+        ObjectNode patch =
+                MergeDiff.between(step.base().declared(), step.wanted()).retain(ConfigContent.FIELDS);
+        return patch.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Write(step.key(), false, patch.setAll(precondition(present)), former));
     }
 
     /** The value at the verdict, and each one that has replaced its predecessor since. */

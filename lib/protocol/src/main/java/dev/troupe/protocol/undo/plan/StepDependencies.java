@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;

@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.history.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.undo.plan.Action;
+import dev.troupe.protocol.undo.plan.Hazards;
+import dev.troupe.protocol.undo.plan.ObjectVersion;
+import dev.troupe.protocol.undo.plan.Step;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +47,7 @@ class RegainedAccessTest {
         Step step = new Step(
                 action, new ResourceKey(resource, "n", "x"), base, object(gets), List.of(), List.of(), List.of());
 
-        List<String> warnings = Hazards.named(Hazards.named(step)).warnings();
+        List<String> warnings = RegainedAccess.named(Hazards.named(step)).warnings();
 
         assertThat(warnings).hasSize(warning.isEmpty() ? 0 : 1);
         assertThat(warnings).allMatch(text -> text.startsWith("gives access back: ") && text.contains(warning));

@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.history.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,15 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.undo.plan.Action;
+import dev.troupe.protocol.undo.plan.DeclaredDifferences;
+import dev.troupe.protocol.undo.plan.Note;
+import dev.troupe.protocol.undo.plan.Step;
+import dev.troupe.protocol.undo.plan.StepDependencies;
+import dev.troupe.protocol.undo.plan.Timeline;
+import dev.troupe.protocol.undo.plan.UndoPlan;
+import dev.troupe.protocol.undo.plan.UndoPlanner;
+import dev.troupe.protocol.undo.plan.UndoSelection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -335,6 +344,7 @@ class UndoPlannerTest {
 
         UndoSelection named = new UndoSelection(0, Long.MAX_VALUE, "", ResourceKey.parse(revoked));
         assertThat(UndoPlanner.plan(Timeline.of(lines), named, List.of()).steps())
+                .map(RegainedAccess::named)
                 .flatExtracting(Step::warnings)
                 .containsExactly("gives access back: revoked certificates of thief are valid again");
     }

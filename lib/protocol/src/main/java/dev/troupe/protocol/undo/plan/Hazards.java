@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a step destroys, starts or allows, beyond its object. */
+/** What a step destroys or starts, beyond its object. */
 public final class Hazards {
     private static final Set<String> FINISHED = Set.of("Complete", "Failed", "Succeeded");
 
@@ -28,12 +28,7 @@ public final class Hazards {
                         .filter(text -> !text.isEmpty())
                         .collect(Collectors.joining("; "));
         };
-        Step warned = hazard.isEmpty() ? step : step.warning(hazard);
-        // A step that becomes a replacement is named for the second time.
-        return RegainedAccess.of(step)
-                .filter(access -> !step.warnings().contains(access))
-                .map(warned::warning)
-                .orElse(warned);
+        return hazard.isEmpty() ? step : step.warning(hazard);
     }
 
     private static String ofCreation(Step step) {

@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;

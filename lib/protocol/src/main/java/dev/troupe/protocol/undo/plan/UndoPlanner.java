@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,17 @@ public final class UndoPlanner {
         }
         return new UndoPlan(
                 StepOrder.sorted(steps.values().stream().map(Hazards::named).toList()), notes);
+    }
+
+    /** Takes back the change from the first version of one object to the second, and keeps later ones. */
+    public static Optional<Step> reverseFirstChange(Timeline timeline, Consumer<Note> notes) {
+        List<ChangeAuthor> authors = new ArrayList<>();
+        for (ObjectVersion version : timeline.versions()) {
+            ChangeAuthor.Role role = authors.size() == 1 ? ChangeAuthor.Role.SELECTED : ChangeAuthor.Role.OTHER;
+            authors.add(new ChangeAuthor(role, version.user(), version.revision()));
+        }
+        ObjectReversal reversal = new ObjectReversal(timeline, authors, notes);
+        return reversal.isConcerned() ? reversal.step() : Optional.empty();
     }
 
     /** Why a step is not taken. A VolumeSnapshot stands for data, which its object cannot bring back. */

@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.history.undo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
@@ -8,9 +8,10 @@ import dev.troupe.pki.Revocation;
 import dev.troupe.pki.RevocationList;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.undo.plan.Action;
+import dev.troupe.protocol.undo.plan.Step;
 import dev.troupe.rbac.PolicyRule;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds the access that a step gives to users, pods or machines, which they do not have now. */
@@ -33,11 +34,10 @@ final class RegainedAccess {
         this.gets = step.wanted();
     }
 
-    /** The warning, if the step needs one. */
-    static Optional<String> of(Step step) {
-        return Optional.of(new RegainedAccess(step).describe())
-                .filter(text -> !text.isEmpty())
-                .map(text -> "gives access back: " + text);
+    /** The step with a warning, if it needs one. */
+    static Step named(Step step) {
+        String access = new RegainedAccess(step).describe();
+        return access.isEmpty() ? step : step.warning("gives access back: " + access);
     }
 
     private String describe() {

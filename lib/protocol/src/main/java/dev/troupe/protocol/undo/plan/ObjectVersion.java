@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.JsonEquality;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.object.StoredObject;
 
 /**
  * An object after one write.
@@ -40,6 +41,12 @@ public record ObjectVersion(
                 line.path("withheld").asBoolean(),
                 object,
                 DeclaredState.of(key, object));
+    }
+
+    public static ObjectVersion of(StoredObject stored, boolean exists, boolean withheld) {
+        ObjectNode object = stored.tree();
+        return new ObjectVersion(
+                stored.revision(), "", exists, !exists, withheld, object, DeclaredState.of(stored.key(), object));
     }
 
     public ObjectMetaView metadata() {

@@ -1,4 +1,4 @@
-package dev.troupe.history.undo.plan;
+package dev.troupe.protocol.undo.plan;
 
 /** What a step does to its object. */
 public enum Action {
