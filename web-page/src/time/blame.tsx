@@ -12,6 +12,7 @@ import { useAnswer } from "./use-answer";
 interface Line extends Pick<Author, "revision" | "at">, Partial<Pick<Author, "user" | "origin">> {
   text: string;
   before?: unknown;
+  source?: string;
 }
 
 const PAGE = 2000;
@@ -23,7 +24,7 @@ export default function Blame(props: ObjectProps) {
   const place = placeOfObject(props);
   const at = moment?.toISOString();
   const answer = useAnswer(keyOf(place), at ?? props.object.metadata.resourceVersion, (signal) =>
-    ask<{ deleted?: Author }, Line>(now, "blame", { ...about(place), at }, signal),
+    ask<{ deleted?: Author; managed?: string }, Line>(now, "blame", { ...about(place), at }, signal),
   );
   if (answer.value === null) return <Waiting answer={answer} />;
   const { head, lines, missing } = answer.value;
@@ -31,19 +32,20 @@ export default function Blame(props: ObjectProps) {
   return (
     <div class="time-view">
       <Missing notes={missing} />
+      {head.managed && <p>{head.managed}</p>}
       {head.deleted && (
         <p>
           This is its last state. {authorText(head.deleted)} deleted it at {timeText(head.deleted.at)}.
         </p>
       )}
       <div class="time-panel blame">
-        {lines.slice(0, count).map(({ revision, at: time, user, origin, text, before }, index) => {
+        {lines.slice(0, count).map(({ revision, at: time, user, origin, text, before, source }, index) => {
           const isFirst = lines[index - 1]?.revision !== revision;
           return (
             <div key={index} class={`blame-line ${origin ?? ""} ${isFirst ? "first" : ""}`}>
               <span>
                 {isFirst && (
-                  <a href={href({ path, revision: String(revision) })} title={`Revision ${revision}`}>
+                  <a href={href({ path, revision: String(revision) })} title={`Revision ${revision}${source ? `, from ${source}` : ""}`}>
                     {timeText(time)}{" "}
                     <span class={`author ${origin}`}>{user && origin ? authorText({ user, origin }) : "or earlier"}</span>
                   </a>

@@ -35,6 +35,7 @@ interface Explanation {
   /** the most likely cause first */
   differences?: Difference[];
   guard?: { reason: string; message: string };
+  managed?: string;
   answers: Chain[];
   predecessor?: { at: string };
   logs?: { container: string; lines: string[] }[];
@@ -63,7 +64,7 @@ function Answers(props: ObjectProps) {
     ask<Explanation>(now, "why", { ...about(place), at }, signal),
   );
   if (answer.value === null) return <Waiting answer={answer} />;
-  const { answers, differences = [], guard: told, predecessor, logs = [], logsNote } = answer.value.head;
+  const { answers, differences = [], guard: told, managed, predecessor, logs = [], logsNote } = answer.value.head;
   return (
     <>
       <Missing notes={answer.value.missing} />
@@ -72,6 +73,7 @@ function Answers(props: ObjectProps) {
           Guarded rollout: {verdictText(told.reason).toLowerCase()}. {told.message}
         </p>
       )}
+      {managed && <p class="time-panel">{managed}</p>}
       {differences.length > 0 && <Differences differences={differences} />}
       {answers.map((chain) => (
         <Causes key={chain.headline} chain={chain} differences={differences} />

@@ -1,6 +1,7 @@
 package dev.troupe.apiserver;
 
 import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.apiserver.audit.AuditedWrites;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.limit.Connections;

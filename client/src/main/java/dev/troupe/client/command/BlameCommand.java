@@ -59,6 +59,7 @@ public final class BlameCommand implements Callable<Integer> {
         if (format.isEmpty()) {
             BlameText text = new BlameText(ZoneId.systemDefault());
             text.notes(head).forEach(System.err::println);
+            BlameText.sources(lines).forEach(System.err::println);
             text.lines(lines).forEach(System.out::println);
         } else {
             ((ObjectNode) head).putArray("lines").addAll(lines);

@@ -83,6 +83,9 @@ public final class UndoCommand implements Callable<Integer> {
             description = "With -n and --to: also takes the data of the namespace's volumes back to their snapshots.")
     private boolean volumes;
 
+    @Option(names = "--pause-sync", description = "First pauses Argo CD or Flux, which would revert the undo.")
+    private boolean pauseSync;
+
     @Option(
             names = "--resume",
             paramLabel = "NUMBER",
@@ -149,6 +152,9 @@ public final class UndoCommand implements Callable<Integer> {
         if (volumes) {
             options.put("volumes", true);
         }
+        if (pauseSync) {
+            options.put("pauseSync", true);
+        }
         if (resume != null) {
             options.put("resume", given("--resume", resume));
         }
@@ -199,6 +205,9 @@ public final class UndoCommand implements Callable<Integer> {
         String repeat = Json.text(report, "repeat");
         if (!report.path("steps").isEmpty()) {
             UndoText.results(report).forEach(this::print);
+        }
+        if (!Json.text(report, "resumeSync").isEmpty()) {
+            print("To resume the sync: " + Json.text(report, "resumeSync"));
         }
         if (report.has("interrupted")) {
             throw new IOException(

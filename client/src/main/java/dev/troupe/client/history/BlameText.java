@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The answer of {@code /troupe/blame} for people:
@@ -35,6 +36,14 @@ public record BlameText(ZoneId zone) {
                 .map(line -> format.formatted(
                         revision(line), time(line), user(line), TerminalText.lines(Json.text(line, "text")), was(line)))
                 .toList();
+    }
+
+    /** The commits with which the revisions of the lines came. */
+    public static Stream<String> sources(List<JsonNode> lines) {
+        return lines.stream()
+                .filter(line -> line.has("source"))
+                .map(line -> TerminalText.line(revision(line) + " came with " + Json.text(line, "source")))
+                .distinct();
     }
 
     private static String revision(JsonNode line) {
@@ -70,6 +79,7 @@ public record BlameText(ZoneId zone) {
         List<String> notes = new ArrayList<>();
         notes.add(TerminalText.line(ChangeLine.object(head)) + " at revision "
                 + head.path("revision").asLong() + "; times are in " + zone.getId());
+        head.optional("managed").ifPresent(text -> notes.add(TerminalText.line(text.asText())));
         JsonNode deleted = head.get("deleted");
         if (deleted != null) {
             notes.add("it was deleted " + by(deleted)

@@ -30,6 +30,9 @@ public final class WhyText {
     public static List<String> of(JsonNode response, ZonedDateTime now) {
         WhyText text = new WhyText(now);
         text.guard(response.path("guard"));
+        if (response.has("managed")) {
+            text.paragraph(Json.text(response, "managed"));
+        }
         text.differences(response.path("differences"));
         response.path("answers").forEach(text::answer);
         JsonNode predecessor = response.path("predecessor");

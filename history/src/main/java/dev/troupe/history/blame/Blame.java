@@ -76,6 +76,10 @@ final class Blame {
         return oldest.type() == ChangeType.CREATED;
     }
 
+    JournalEntry newest() {
+        return newest;
+    }
+
     /** What is known about the object as a whole. */
     ObjectNode head() {
         ObjectNode head = Json.object()

@@ -7,6 +7,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.format.ObjectFormats;
+import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.HistoryRoute;
 import dev.troupe.history.query.ResourceArgument;
@@ -85,8 +86,15 @@ public final class BlameRoute implements HistoryRoute {
                 .orElseThrow(() -> parts.withMissing(
                         notFound(named, query.has("at") ? " up to revision " + revision : ""), named, revision));
         ObjectNode head = blame.head().put("revision", revision).put("compacted", extent.compacted());
+        GitOpsPast gitOps = new GitOpsPast(parts, caller);
+        gitOps.describe(blame.newest().object(), query.has("at") ? revision : Long.MAX_VALUE, head);
         line(out, parts.withMissing(head, 0, revision, List.of(named.resource())));
-        blame.lines(each -> line(out, each));
+        blame.lines(each -> {
+            String source = head.has("managed") && each.has("user")
+                    ? gitOps.source(each.path("revision").asLong())
+                    : "";
+            line(out, source.isEmpty() ? each : each.put("source", source));
+        });
     }
 
     private Optional<Blame> search(ResourceKey key, long revision, VisiblePast visible) {

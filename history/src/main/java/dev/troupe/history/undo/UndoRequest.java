@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout for each wait: until an object is gone, a kind is served, or a volume makes progress
  * @param volumes whether the undo of a namespace also replaces the data of its volumes
  * @param resume the revision at which an interrupted run with volumes was planned
+ * @param pauseSync whether Argo CD and Flux are paused first
  */
 record UndoRequest(
         String object,
@@ -42,7 +43,8 @@ record UndoRequest(
         String head,
         Duration timeout,
         boolean volumes,
-        String resume) {
+        String resume,
+        boolean pauseSync) {
 
     /** @throws IllegalArgumentException if the options contradict each other, or select nothing */
     UndoRequest {
@@ -89,7 +91,8 @@ record UndoRequest(
                     Json.text(body, "head"),
                     GoDuration.parse(body.path("timeout").asText("2m")),
                     body.path("volumes").asBoolean(),
-                    Json.text(body, "resume"));
+                    Json.text(body, "resume"),
+                    body.path("pauseSync").asBoolean());
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ApiException.badRequest(Failures.text(e));
         }
@@ -103,7 +106,7 @@ record UndoRequest(
                 value.isTextual();
             case "resume" -> value.isTextual();
             case "exclude" -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
-            case "yes", "volumes" -> value.isBoolean();
+            case "yes", "volumes", "pauseSync" -> value.isBoolean();
             default -> throw new IllegalArgumentException("an undo has no option " + option.getKey());
         };
         if (!valid) {
@@ -124,7 +127,8 @@ record UndoRequest(
                 "",
                 timeout,
                 volumes,
-                resume);
+                resume,
+                pauseSync);
     }
 
     boolean hasPeriod() {

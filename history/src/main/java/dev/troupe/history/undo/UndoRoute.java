@@ -90,6 +90,7 @@ public final class UndoRoute implements HistoryRoute {
                     new UndoApi(own.client(), guard, share::take),
                     request,
                     parts,
+                    caller,
                     line -> progress.send("progress", TextNode.valueOf(line)));
             ObjectNode planned = session.json();
             String digest = digest(planned);

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.moment.Moment;
+import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.undo.plan.Action;
 import dev.troupe.protocol.undo.plan.DeclaredState;
 import dev.troupe.protocol.undo.plan.Exclusion;
@@ -41,6 +43,7 @@ final class UndoSession {
     private final UndoHistory history;
     private final FormerVolumes volumes;
     private final UndoVolumes data;
+    private final UndoSync sync;
     private final UndoReport report;
     private final Consumer<String> progress;
 
@@ -52,7 +55,8 @@ final class UndoSession {
     private String reverse = "";
 
     /** @param progress receives lines for the user */
-    UndoSession(UndoApi api, UndoRequest request, HistoryParts parts, Consumer<String> progress) throws IOException {
+    UndoSession(UndoApi api, UndoRequest request, HistoryParts parts, UserInfo caller, Consumer<String> progress)
+            throws IOException {
         this.api = api;
         this.request = request;
         this.progress = progress;
@@ -79,7 +83,8 @@ final class UndoSession {
         this.history = read;
         this.volumes = new FormerVolumes(api, read.namespace());
         this.run = request.resume().isEmpty() ? Long.toString(read.head()) : request.resume();
-        UndoPlan tried = new UndoDryRun(api, volumes, request.timeout(), plan).run();
+        this.sync = new UndoSync(new GitOpsPast(parts, caller), request.pauseSync());
+        UndoPlan tried = sync.plan(new UndoDryRun(api, volumes, request.timeout(), plan).run(), read);
         data.plan(tried, run + ' ' + exactMoment, now);
         List<Note> notes =
                 Stream.concat(data.notes().stream(), tried.notes().stream()).toList();
@@ -131,6 +136,7 @@ final class UndoSession {
      * @throws IOException if the cluster stops answering; the results tell how far it has come
      */
     void write(Consumer<JsonNode> written) throws IOException {
+        sync.pause(api);
         new UndoRun(api, volumes, request.timeout(), report.plan(), history, results)
                 .run((key, result) -> written.accept(UndoReport.json(key, result)));
         if (report.exitCode() != 1) {
@@ -192,6 +198,7 @@ final class UndoSession {
                 : words(Stream.concat(history.scope().stream(), Stream.of("--to", pinnedMoment())));
         return command
                 + (request.volumes() ? " --volumes" : "")
+                + (request.pauseSync() ? " --pause-sync" : "")
                 + (data.touchesData() ? " --resume " + run : "")
                 + request.exclusions().stream()
                         .map(exclusion -> " --exclude " + quoted(exclusion.text()))
@@ -221,6 +228,7 @@ final class UndoSession {
 
     ObjectNode json() {
         ObjectNode json = report.json().put("repeat", repeatCommand()).put("reverse", reverse);
+        json.put("resumeSync", sync.resumeCommand());
         data.addTo(json, results);
         ObjectNode pinned = request.pinned(history);
         json.set("pinned", request.to() == null ? pinned : pinned.put("to", pinnedMoment()));

@@ -1,9 +1,12 @@
 package dev.troupe.history.why;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.node.LogTails;
+import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.HistoryRoute;
 import dev.troupe.history.query.LineResponse;
@@ -65,6 +68,15 @@ public final class WhyRoute implements HistoryRoute {
         new StartDifferences(present, visible, revision)
                 .of(explanation.last())
                 .forEach(difference -> response.withArray("differences").add(difference.json()));
+        GitOpsPast gitOps = new GitOpsPast(parts, caller);
+        gitOps.describe(explanation.last().object(), revision, response);
+        for (JsonNode change : response.findParents("revision")) {
+            String source =
+                    change.has("text") ? gitOps.source(change.path("revision").asLong()) : "";
+            if (!source.isEmpty()) {
+                ((ObjectNode) change).put("text", Json.text(change, "text") + " (" + source + ')');
+            }
+        }
         parts.withMissing(response, 0, revision, resourcesOf(response, keys.getFirst()));
         if (!now) {
             response.put("revision", revision);

@@ -10,6 +10,8 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.http.HttpClient;
@@ -17,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -113,6 +116,23 @@ class UndoRouteTest {
                         .map(field -> event.at(field).asText())
                         .toList())
                 .contains(List.of("201", "carol", "bob", "laptop", "192.0.2.7")));
+    }
+
+    @Test
+    void theWritesOfTheGuardAreInTheSameLog() {
+        ResourceKey key = new ResourceKey("configmaps", "default", "notes");
+        WriteOptions options = WriteOptions.internal(new UserInfo("dave", List.of()), "troupe-undo", Instant.now());
+        server.server
+                .audit()
+                .write(
+                        new WriteRequest.Patch(
+                                key, "", WriteRequest.PatchType.MERGE, Json.write(Json.object()), options),
+                        Kinds.builtIn().get("configmaps"),
+                        server.cluster);
+
+        await().untilAsserted(() -> assertThat(Files.readAllLines(auditLog))
+                .anySatisfy(line ->
+                        assertThat(line).contains("ResponseComplete", NOTES, "\"patch\"", "dave", "\"code\":404")));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.apply.FormerManagers;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -57,6 +59,11 @@ final class GuardUndo {
 
     /** What has been written. The writes follow each other. */
     private final List<StoredObject> results = new ArrayList<>();
+
+    /** The changes whose tools are to be paused, and what the verdict says about that. */
+    private final List<JournalEntry> synced = new ArrayList<>();
+
+    private final Set<String> remarks = new TreeSet<>();
 
     GuardUndo(
             Controller.Context context,
@@ -83,9 +90,10 @@ final class GuardUndo {
                                         plan.writes(),
                                         write -> context.objects()
                                                 .write(request(write).asDryRun()))
+                                .thenCompose(_ -> each(synced, this::pause))
                                 .thenCompose(_ -> each(plan.writes(), this::write))
                                 .thenCompose(_ -> each(podsToReplace(), this::delete))
-                                .thenApply(_ -> GuardSteps.undone(guard, watched, sentence, result(), hold, now())))
+                                .thenApply(_ -> GuardSteps.undone(guard, watched, remarked(), result(), hold, now())))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Failures.cause(failure);
                     boolean lasting = last
@@ -93,20 +101,40 @@ final class GuardUndo {
                             || (cause instanceof ApiException refusal && FINAL.contains(refusal.code()));
                     return lasting
                             ? CompletableFuture.completedFuture(
-                                    GuardSteps.refused(guard, watched, sentence, Failures.text(cause), hold, now()))
+                                    GuardSteps.refused(guard, watched, remarked(), Failures.text(cause), hold, now()))
                             : CompletableFuture.failedFuture(cause);
                 });
     }
 
     private GuardReversal.Writes plan(GuardHistory history) {
-        GuardReversal.Writes plan = new GuardReversal(
-                        history, workload.key(), guard.good(), watched.change(), sentence.revision())
-                .plan(this::isWithheld);
+        GuardReversal reversal =
+                new GuardReversal(history, workload.key(), guard.good(), watched.change(), sentence.revision());
+        GuardReversal.Writes plan = reversal.plan(this::isWithheld);
         for (Write write : plan.writes()) {
             require("get", write.key());
             require(write.creates() ? "create" : "patch", write.key());
+            if (new GuardPause(context, ports).isWanted(workload.object())) {
+                reversal.undoneBy(write).ifPresent(synced::add);
+            }
         }
         return plan;
+    }
+
+    /** An undo that may not last is better than none, so a final refusal does not stop it. */
+    private CompletionStage<?> pause(JournalEntry change) {
+        return new GuardPause(context, ports)
+                .pause(change, options())
+                .exceptionallyCompose(failure -> {
+                    LOG.warn("cannot pause the sync of {}: {}", change.key(), Failures.text(failure));
+                    return Failures.cause(failure) instanceof ApiException refusal && FINAL.contains(refusal.code())
+                            ? CompletableFuture.completedFuture(". The sync is not paused: the cluster refused it")
+                            : CompletableFuture.failedFuture(failure);
+                })
+                .thenAccept(remarks::add);
+    }
+
+    private Sentence remarked() {
+        return new Sentence(sentence.revision(), sentence.evidence() + String.join("", remarks), sentence.pods());
     }
 
     /** As in the history, only administrators get the former content of a Secret. */

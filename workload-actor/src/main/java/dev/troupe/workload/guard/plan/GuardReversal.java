@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.engine.MergeDiff;
+import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.undo.plan.Action;
@@ -147,6 +148,14 @@ public final class GuardReversal {
         return patch.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Write(step.key(), false, patch.setAll(precondition(present)), former));
+    }
+
+    /** The row that replaced the version which a write puts back; empty if a controller wrote it. */
+    public Optional<JournalEntry> undoneBy(Write write) {
+        return history.back(write.key())
+                .takeWhile(row -> row.revision() > write.former().revision())
+                .reduce((_, earlier) -> earlier)
+                .filter(row -> Origin.of(row).isPerson());
     }
 
     /** The value at the verdict, and each one that has replaced its predecessor since. */

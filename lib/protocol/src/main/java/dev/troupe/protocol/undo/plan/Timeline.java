@@ -80,6 +80,15 @@ public record Timeline(ResourceKey key, List<ObjectVersion> versions) {
                 .map(index -> at(index).revision());
     }
 
+    /** The revision of the last selected change; 0 if there is none. */
+    public long lastChangeIn(UndoSelection selection) {
+        return changes().stream()
+                .filter(index -> isByPerson(index) && selection.covers(key, at(index)))
+                .mapToLong(index -> at(index).revision())
+                .max()
+                .orElse(0);
+    }
+
     /** Whether an undo has made this deletion in order to create the object again: its user had marked the object so. */
     boolean isReplacement(int deletion) {
         return versions.subList(0, deletion).reversed().stream()

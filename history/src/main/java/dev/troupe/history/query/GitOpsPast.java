@@ -1,0 +1,88 @@
+package dev.troupe.history.query;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.gitops.Manager;
+import dev.troupe.protocol.gitops.Managers;
+import dev.troupe.protocol.gitops.SyncTool;
+import dev.troupe.protocol.history.JournalRows;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells one request which tool manages an object, and with which commit a change came. Not for use inside a read. */
+public final class GitOpsPast {
+    /** Each reads the database. Further changes get no commit. */
+    private static final int MAX_SEARCHES = 100;
+
+    private final HistoryParts parts;
+    private final VisiblePast visible;
+    private final Set<String> namespaces = new HashSet<>();
+    private final Map<Long, String> sources = new HashMap<>();
+
+    public GitOpsPast(HistoryParts parts, UserInfo caller) {
+        this.parts = parts;
+        this.visible = parts.visibleTo(caller);
+    }
+
+    /** @param revision {@link Long#MAX_VALUE} for the present */
+    public Managers at(long revision) {
+        if (revision == Long.MAX_VALUE) {
+            return Managers.in(parts.feed(), key -> shows(key, revision));
+        }
+        return (place, wanted) -> {
+            List<StoredObject> found = new ArrayList<>();
+            if (parts.kinds().find(place.resource()) != null
+                    && revision >= parts.history().extent().compacted()) {
+                parts.history().collection(revision, place, wanted, found::add);
+            }
+            return found.stream().filter(each -> shows(each.key(), revision)).toList();
+        };
+    }
+
+    private boolean shows(ResourceKey key, long revision) {
+        if (namespaces.add(key.namespace())) {
+            visible.naming(key);
+        }
+        return visible.shows(key, revision);
+    }
+
+    /** Gives an answer the field {@code managed}, if a tool manages its object. */
+    public void describe(StoredObject object, long revision, ObjectNode answer) {
+        at(revision).of(object).ifPresent(manager -> {
+            String text = (manager.confirmed() ? "Managed by " : "Marked as managed by ")
+                    + manager.title()
+                    + (manager.revision().isEmpty() ? "." : ", at " + manager.revision() + '.');
+            boolean paused = manager.canPause() && Manager.isPaused(manager.state());
+            answer.put("managed", text + (paused ? " Its sync is paused. To resume: " + manager.resumeCommand() : ""));
+        });
+    }
+
+    /** For the revision of a change: {@code commit 3f2a… of Argo CD's Application argocd/shop}, or empty. */
+    public String source(long change) {
+        if (sources.size() < MAX_SEARCHES && !sources.containsKey(change)) {
+            Optional<JournalEntry> row =
+                    parts.history().lookUp(rows -> rows.at(change)).map(JournalRows.Numbered::entry);
+            sources.put(change, row.flatMap(this::source).orElse(""));
+        }
+        return sources.getOrDefault(change, "");
+    }
+
+    private Optional<String> source(JournalEntry row) {
+        return Stream.of(SyncTool.values()).noneMatch(tool -> tool.wrote(row))
+                ? Optional.empty()
+                : at(row.revision())
+                        .of(row.object())
+                        .filter(manager -> manager.tool().wrote(row) && shows(row.key(), row.revision()))
+                        .map(manager -> (manager.revision().isEmpty() ? "a revision" : manager.revision()) + " of "
+                                + manager.title());
+    }
+}
