@@ -45,7 +45,10 @@ export default function Blame(props: ObjectProps) {
             <div key={index} class={`blame-line ${origin ?? ""} ${isFirst ? "first" : ""}`}>
               <span>
                 {isFirst && (
-                  <a href={href({ path, revision: String(revision) })} title={`Revision ${revision}${source ? `, from ${source}` : ""}`}>
+                  <a
+                    href={href({ path, revision: String(revision) })}
+                    title={`Revision ${revision}${source ? `, from ${source}` : ""}`}
+                  >
                     {timeText(time)}{" "}
                     <span class={`author ${origin}`}>{user && origin ? authorText({ user, origin }) : "or earlier"}</span>
                   </a>
