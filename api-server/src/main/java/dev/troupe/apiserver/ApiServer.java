@@ -1,6 +1,7 @@
 package dev.troupe.apiserver;
 
 import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.apiserver.audit.AuditedWrites;
 import dev.troupe.apiserver.audit.Auditor;
 import dev.troupe.apiserver.flowcontrol.FlowControl;
 import dev.troupe.apiserver.limit.Connections;
@@ -18,6 +19,7 @@ import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.Pki;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.object.WriteAudit;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -178,6 +180,10 @@ public final class ApiServer {
     /** The usage of all nodes, for the controllers of this JVM. */
     public ResourceMetrics metrics() {
         return metrics;
+    }
+
+    public WriteAudit audit() {
+        return auditor == null ? (request, _, objects) -> objects.write(request) : new AuditedWrites(auditor);
     }
 
     /** Custom and external metrics, for the controllers of this JVM. */
