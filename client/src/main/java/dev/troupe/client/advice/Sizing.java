@@ -53,6 +53,16 @@ record Sizing(long request, long limit) {
         return with(tooEarly ? 0 : request(need, MEMORY_UNIT, lower), newLimit);
     }
 
+    /** The nearest sizing that a LimitRange allows. A bound is 0 if there is none. */
+    Sizing within(long min, long max, double maxRatio, long unit) {
+        long newLimit = max == 0 ? limit : Math.min(limit, max);
+        long newRequest = Math.max(request, min);
+        if (maxRatio > 0 && newLimit > newRequest * maxRatio) {
+            newRequest = round(newLimit / maxRatio, unit);
+        }
+        return new Sizing(newLimit == 0 ? newRequest : Math.min(newRequest, newLimit), newLimit);
+    }
+
     private static boolean mayLower(Observed used, boolean complete) {
         return complete && used.measured().compareTo(ENOUGH_TO_LOWER) >= 0;
     }

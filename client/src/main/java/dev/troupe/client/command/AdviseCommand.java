@@ -1,6 +1,7 @@
 package dev.troupe.client.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
@@ -8,6 +9,7 @@ import dev.troupe.client.access.Credentials;
 import dev.troupe.client.access.ListedObjects;
 import dev.troupe.client.advice.Advice;
 import dev.troupe.client.history.HistoryClient;
+import dev.troupe.client.simulation.PlanClient;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
@@ -46,7 +48,7 @@ public final class AdviseCommand implements Callable<Integer> {
     private @Nullable String namespace;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         List<String> resources = object.isEmpty() ? WORKLOADS : List.of(resource());
         String name = object.substring(object.indexOf('/') + 1);
         String where = cluster.namespace(namespace);
@@ -62,15 +64,26 @@ public final class AdviseCommand implements Callable<Integer> {
                 throw new IOException("namespace " + where + " has no "
                         + (object.isEmpty() ? "Deployment, StatefulSet, DaemonSet or CronJob" : object));
             }
+            List<StoredObject> ranges = limitRanges(api, where);
             for (int i = 0; i < workloads.size(); i++) {
                 JsonNode usage = usage(history, workloads.get(i));
                 if (i > 0) {
                     System.out.println("---");
                 }
-                Advice.lines(workloads.get(i), usage).forEach(System.out::println);
+                Advice.lines(workloads.get(i), usage, ranges, request -> PlanClient.plan(credentials, request))
+                        .forEach(System.out::println);
             }
         }
         return 0;
+    }
+
+    private static List<StoredObject> limitRanges(RestClient api, String namespace) {
+        try {
+            return new ListedObjects(api).list(Resources.LIMIT_RANGES, namespace);
+        } catch (IllegalStateException e) {
+            System.err.println("The advice ignores LimitRanges: " + Failures.text(e));
+            return List.of();
+        }
     }
 
     private static JsonNode usage(HistoryClient history, StoredObject workload) throws IOException {

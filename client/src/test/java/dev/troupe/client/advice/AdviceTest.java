@@ -7,7 +7,9 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -80,7 +82,7 @@ final class AdviceTest {
     }
 
     @Test
-    void printsAPatchAfterItsReasons() {
+    void printsAPatchAfterItsReasons() throws Exception {
         ObjectNode usage = Json.object();
         add(usage, "seconds", "a", _ -> 1800);
         add(usage, "seconds", "b", _ -> 1800);
@@ -92,7 +94,8 @@ final class AdviceTest {
         StoredObject job = StoredObject.of(new ResourceKey(Resources.CRON_JOBS, "shop", "dump"), json("""
                 {'apiVersion':'batch/v1','kind':'CronJob','metadata':{'name':'dump'},'spec':{'jobTemplate':{'spec':{'template':{'spec':{
                  'containers':[{'name':'new'},{'name':'app','resources':{'requests':{'cpu':'1'},'limits':{'cpu':'2','memory':'128Mi'}}}]}}}}}}"""));
-        assertThat(String.join("\n", Advice.lines(job, usage))).isEqualTo("""
+        assertThat(String.join("\n", Advice.lines(job, usage, List.of(), _ -> Json.object())))
+                .isEqualTo("""
                 # CronJob shop/dump
                 # Container new was not measured in the last 7 days.
                 # Container app was measured for 100 hours.
@@ -113,8 +116,56 @@ final class AdviceTest {
                               requests: {cpu: "120m", memory: "160Mi"}
                               limits: {memory: "160Mi"}""");
         usage.withArray("missing").add(json("{'node':'far','reason':'it does\\nnot answer'}"));
-        assertThat(Advice.lines(job, usage))
+        assertThat(Advice.lines(job, usage, List.of(), _ -> Json.object()))
                 .contains("# Node far is missing, so nothing is lowered: it does not answer")
                 .noneMatch(line -> line.contains("120m"));
+    }
+
+    /** For a container that was killed at the default limit of its namespace. */
+    private static String afterAKill(String bounds, Advice.Trial trial) throws InterruptedException {
+        ObjectNode usage = Json.object();
+        add(usage, "oomKills", "a", _ -> 1);
+        add(usage, "oomLimit", "a", _ -> 32 * Sizing.MIB);
+        StoredObject web = StoredObject.of(new ResourceKey(Resources.DEPLOYMENTS, "shop", "web"), json("""
+                {'apiVersion':'apps/v1','kind':'Deployment','metadata':{'name':'web'},
+                 'spec':{'paused':true,'template':{'spec':{'containers':[{'name':'app'}]}}}}"""));
+        StoredObject range =
+                StoredObject.of(new ResourceKey(Resources.LIMIT_RANGES, "shop", "usual"), json("""
+                {'apiVersion':'v1','kind':'LimitRange','metadata':{'name':'usual'},'spec':{'limits':[
+                 {'type':'Container','default':{'memory':'32Mi'},'defaultRequest':{'memory':'30Mi'}%s}]}}""".formatted(bounds)));
+        return String.join("\n", Advice.lines(web, usage, List.of(range), trial));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max, 1Gi, 40Mi, 48Mi",
+        "max, 36Mi, 36Mi, 36Mi",
+        "min, 42Mi, 42Mi, 48Mi",
+        "maxLimitRequestRatio, 1.1, 44Mi, 48Mi"
+    })
+    void staysWithinALimitRange(String bound, String value, String request, String limit) throws Exception {
+        assertThat(afterAKill(",'%s':{'memory':'%s'}".formatted(bound, value), _ -> json("{'workloads':[{}]}")))
+                .contains("requests: {memory: \"" + request, "limits: {memory: \"" + limit)
+                .doesNotContain("not tried");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"refused, false", "pods-refused, false", "no-node, false", "cannot-start, true"})
+    void givesNoPatchThatFailsItsTrial(String type, boolean given) throws Exception {
+        String advice = afterAKill("", request -> {
+            assertThat(request.at("/objects/0/spec").toString()).contains("48Mi", "\"paused\":false");
+            return json("{'problems':[{'type':'" + type + "','name':'web','message':'too much'}]}");
+        });
+        assertThat(advice).contains(type + " for web: too much", "32Mi -> 48Mi").doesNotContain("paused");
+        assertThat(advice.contains("\nspec:")).isEqualTo(given);
+    }
+
+    @Test
+    void saysWhatWasNotTried() throws Exception {
+        assertThat(afterAKill("", _ -> Json.object())).contains("not tried on a pod");
+        assertThat(afterAKill("", _ -> {
+                    throw new IOException("forbidden");
+                }))
+                .contains("was not tried", "forbidden", "\nspec:");
     }
 }
