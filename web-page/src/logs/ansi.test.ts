@@ -23,3 +23,8 @@ test("other codes leave nothing behind", () => {
   const spans = ansiReader()("\x1b[2K\x1b[?25l\x1b]0;title\x07a\x1b(B\x1b]8;;https://example.com\x1b\\b\x1b]8;;\x1b\\\tc\r");
   expect(spans.map(({ text }) => text).join("")).toBe("ab\tc");
 });
+
+test("C1 codes and control strings leave nothing behind", () => {
+  const spans = ansiReader()("\x9b2Ka\x9d0;title\x9cb\x1bP$q\x1b\\c\x1b7\x85");
+  expect(spans.map(({ text }) => text).join("")).toBe("abc");
+});

@@ -37,14 +37,13 @@ export class KeptLines {
   /** @throws Refusal if the answer broke off. Its lines up to there are taken */
   add(entries: Entry[]): void {
     const known = new Set(this.lines.map(identity));
-    const readers = new Map<string, ReturnType<typeof ansiReader>>();
     const fresh = entries.flatMap(({ time = "", pod = "", container = "", line }) => {
       if (line === undefined) return [];
       const key = `${pod}/${container}`;
-      const [hue, spansOf] = [this.hues.get(key) ?? hueOf(this.hues.size), readers.get(key) ?? ansiReader()];
+      const hue = this.hues.get(key) ?? hueOf(this.hues.size);
       this.hues.set(key, hue);
-      readers.set(key, spansOf);
-      return [lineOf({ id: this.count++, source: { key, namespace: "", pod, container }, hue, time }, line, spansOf)];
+      // A search can leave out the line that ends a colour, so each line begins without one.
+      return [lineOf({ id: this.count++, source: { key, namespace: "", pod, container }, hue, time }, line, ansiReader())];
     });
     const added = fresh.filter((line) => !known.has(identity(line)));
     if (added.length > 0) this.lines = merged(this.lines, added).slice(-this.most);

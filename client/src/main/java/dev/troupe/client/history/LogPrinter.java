@@ -3,6 +3,7 @@ package dev.troupe.client.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.host.terminal.TerminalText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,15 +59,9 @@ public record LogPrinter(String format, PrintStream out, PrintStream err) {
     }
 
     private String text(JsonNode line) {
-        return format.equals("raw")
-                ? Json.text(line, "line")
-                : Json.text(line, "time")
-                        + ' '
-                        + Json.text(line, "pod")
-                        + '/'
-                        + Json.text(line, "container")
-                        + ' '
-                        + Json.text(line, "line");
+        String text = TerminalText.withoutSequences(Json.text(line, "line"));
+        String source = Json.text(line, "pod") + '/' + Json.text(line, "container");
+        return format.equals("raw") ? text : Json.text(line, "time") + ' ' + source + ' ' + text;
     }
 
     /** Returns false for a failure. */

@@ -10,7 +10,17 @@ import java.util.regex.Pattern;
 public final class TerminalText {
     private static final Pattern UNINDENTED = Pattern.compile("\n(?=[^ \t\n])");
 
+    /** The control sequences, control strings and other escape sequences of ECMA-48, and the CR of a line's end. */
+    private static final Pattern SEQUENCE = Pattern.compile("(?:\\e\\[|\\x9b)[0-?]*+[ -/]*+[@-~]"
+            + "|(?:\\e[\\]PX^_]|[\\x90\\x98\\x9d-\\x9f])\\P{Cc}*+(?:\\a|\\e\\\\|\\x9c)"
+            + "|\\e[ -/]*+[0-~]|\\r\\z");
+
     private TerminalText() {}
+
+    /** A line of a program's output without its colours and other sequences. Other control characters are escaped. */
+    public static String withoutSequences(String line) {
+        return isPlain(line) ? line : lines(SEQUENCE.matcher(line).replaceAll(""));
+    }
 
     /** A text that stays in one line. */
     public static String line(String text) {
