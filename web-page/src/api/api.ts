@@ -62,8 +62,8 @@ export class Api {
     return (await this.get(path, signal)).json();
   }
 
-  async post(path: string, body: unknown): Promise<Response> {
-    return this.send(path, { method: "POST", body: JSON.stringify(body) });
+  async post(path: string, body: unknown, signal: AbortSignal | null = null): Promise<Response> {
+    return this.send(path, { signal, method: "POST", body: JSON.stringify(body) });
   }
 
   /** Changes fields of an object with a JSON merge patch. */
@@ -115,6 +115,26 @@ export class Api {
       throw new Refusal(response.status, status.message ?? `the server answered with ${response.status}`);
     }
     return response;
+  }
+}
+
+const FIRST_TIMEOUT = 10_000;
+
+/**
+ * The JSON of a request that may be repeated. A request to a node that has vanished neither ends nor fails, while a new one reaches
+ * another node. The timeout doubles, so that a slow answer arrives too.
+ */
+export async function answerOf<T>(request: (signal: AbortSignal) => Promise<Response>, signal?: AbortSignal): Promise<T> {
+  for (let timeout = FIRST_TIMEOUT; ; timeout *= 2) {
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), timeout);
+    try {
+      return await (await request(signal ? AbortSignal.any([signal, late.signal]) : late.signal)).json();
+    } catch (failure) {
+      if (!late.signal.aborted) throw failure;
+    } finally {
+      clearTimeout(timer);
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Api } from "./api";
+import { type Api, answerOf } from "./api";
 
 /** A kind that the server serves, in its preferred version. */
 export interface Kind {
@@ -69,6 +69,6 @@ const AGGREGATED = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDisco
 
 /** All kinds, those of the core group first. */
 export async function discover(api: Api, signal: AbortSignal): Promise<Kind[]> {
-  const read = async (path: string) => kindsOf(await (await api.get(path, signal, AGGREGATED)).json());
+  const read = async (path: string) => kindsOf(await answerOf((attempt) => api.get(path, attempt, AGGREGATED), signal));
   return (await Promise.all([read("/api"), read("/apis")])).flat();
 }

@@ -1,4 +1,4 @@
-import { type Api, longer, pause, pauseAfter, Refusal, SHORTEST_PAUSE } from "./api";
+import { type Api, answerOf, longer, pause, pauseAfter, Refusal, SHORTEST_PAUSE } from "./api";
 import { type KubeObject, title } from "./objects";
 import { type Watch, watchResponse, watchSocket } from "./watch";
 
@@ -91,7 +91,7 @@ export async function follow(
   while (!signal.aborted) {
     try {
       if (revision === "") {
-        const list: Answer = await (await api.get(path, signal, asTable ? TABLE : undefined)).json();
+        const list: Answer = await answerOf((attempt) => api.get(path, attempt, asTable ? TABLE : undefined), signal);
         if (signal.aborted) return;
         objects.clear();
         for (const row of rowsOf(list, true)) objects.set(title(row), row);

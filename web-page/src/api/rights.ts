@@ -1,4 +1,4 @@
-import type { Api } from "./api";
+import { type Api, answerOf } from "./api";
 import type { Kind } from "./discovery";
 
 /** What the user may do in one namespace. */
@@ -15,7 +15,8 @@ const NO_NAMESPACE = "-";
 export async function readRules(api: Api, namespace: string): Promise<Rules> {
   const spec = { namespace: namespace || NO_NAMESPACE };
   const review = { apiVersion: "authorization.k8s.io/v1", kind: "SelfSubjectRulesReview", spec };
-  return (await (await api.post("/apis/authorization.k8s.io/v1/selfsubjectrulesreviews", review)).json()).status;
+  const path = "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews";
+  return (await answerOf<{ status: Rules }>((attempt) => api.post(path, review, attempt))).status;
 }
 
 const has = (all: string[] | undefined, one: string) => all?.some((each) => each === one || each === "*") ?? false;
