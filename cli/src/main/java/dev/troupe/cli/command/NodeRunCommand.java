@@ -47,6 +47,7 @@ public final class NodeRunCommand implements Callable<Integer>, CommandRunner.Wr
         Config config = NodeFile.checkedSettings(file, warnings::add);
         try {
             NodeLogEncoder.configure(config);
+            FailureLog.processStarts(FailureLog.IN_A_MINUTE);
             LogSetup.applyLevel(config, warnings::add);
             Runtime.getRuntime().addShutdownHook(new Thread(FailureLog::processStops, "troupe-log"));
             ProxyRules.excludeCluster(insideCluster(config));

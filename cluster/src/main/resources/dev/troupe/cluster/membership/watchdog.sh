@@ -47,6 +47,7 @@ receive() {
   [ -n "$first" ] || return 0
   read -r line <&3
   line=$first$line
+  without_lease='the lease of this node has expired'
   if ((line > until_ms)); then # a lease is never shortened
     until_ms=$((line))
     echo "$until_ms" >"$state/lease.until"
@@ -109,6 +110,7 @@ rm -f "$state/lease.pipe"
 mkfifo -m 600 "$state/lease.pipe" # only for the owner, because every reader removes messages
 exec 3<>"$state/lease.pipe"
 read -r until_ms 2>/dev/null <"$state/lease.until" || until_ms=0
+without_lease='waiting for the first lease of this run'
 held=true
 pending=false
 restarting=false
@@ -132,7 +134,7 @@ while :; do
     held=true
     wait_ms=$((left_ms < 1000 ? left_ms : 1000))
   else
-    ! $held || echo "watchdog: the lease of this node has expired"
+    ! $held || echo "watchdog: $without_lease"
     stop_due_pods # first, because the programs below can take longer than the other nodes wait
     if $held; then
       [ "$address" = - ] || withdraw

@@ -160,7 +160,8 @@ class ITWatchdog {
         Files.writeString(state.resolve("lease.until"), "1\n");
         Files.delete(exclusive.resolve(uid));
         Process watchdog = watch("sleep 1000");
-        await().until(() -> Files.readString(folder.resolve("said-1")).contains("has expired"));
+        await().until(() -> Files.readString(folder.resolve("said-1")).contains("waiting for the first lease"));
+        assertThat(folder.resolve("said-1")).content().doesNotContain("expired");
         signal("-STOP", watchdog);
         Files.createFile(exclusive.resolve(uid));
         StringBuilder renewals = new StringBuilder();

@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -31,6 +32,7 @@ final class SliceRemoval {
     static final Duration RETRY = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(SliceRemoval.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "node-agent");
 
     private final String node;
     private final DraDrivers drivers;
@@ -70,7 +72,7 @@ final class SliceRemoval {
             }
         } catch (CompletionException | ApiException e) {
             nextAttempt = clock.instant().plus(RETRY);
-            LOG.warn("cannot check for ResourceSlices of missing DRA drivers, and remove them: {}", Failures.text(e));
+            FAILURES.warn("check for", "ResourceSlices of missing DRA drivers, and remove them", e);
         } finally {
             looking.unlock();
         }

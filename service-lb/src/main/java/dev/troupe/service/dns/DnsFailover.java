@@ -13,7 +13,9 @@ import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -35,6 +37,10 @@ public final class DnsFailover implements AutoCloseable {
     private static final int HEARTBEAT_BYTES = 1;
     private static final int FAREWELL_BYTES = 0;
 
+    /** A new node is known some seconds before the route to it exists. */
+    private static final int BEATS_WITHOUT_ROUTE = 40;
+
+    private final Map<IpAddress, Integer> failedBeats = new HashMap<>();
     private final DnsFailoverScript script;
     private final PacketFilter ruleset;
     private final BooleanSupplier serving;
@@ -126,8 +132,13 @@ public final class DnsFailover implements AutoCloseable {
             channel.send(
                     ByteBuffer.allocate(bytes),
                     new InetSocketAddress(to.toInetAddress(), DnsFailoverScript.HEARTBEAT_PORT));
+            failedBeats.remove(to);
         } catch (IOException e) {
-            FAILURES.warn("send a heartbeat to", to, e);
+            if (failedBeats.merge(to, 1, Integer::sum) > BEATS_WITHOUT_ROUTE) {
+                FAILURES.warn("send a heartbeat to", to, e);
+            } else {
+                LOG.debug("cannot send a heartbeat to {} yet: {}", to, Failures.text(e));
+            }
         }
     }
 

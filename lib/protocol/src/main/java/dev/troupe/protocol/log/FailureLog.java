@@ -32,7 +32,7 @@ public final class FailureLog {
     private static final Cause OTHER_CAUSES = new Cause("", "");
     private static final Set<String> PACKAGES_OF_DEFECTS = Set.of("java.lang", "java.util");
     private static final Map<Source, Map<Cause, Repeats>> RECENT_BY_SOURCE = new ConcurrentHashMap<>();
-    private static final Executor IN_A_MINUTE = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
+    public static final Executor IN_A_MINUTE = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
     private static final Counter FAILURES = Counter.builder()
             .name("troupe_failures_total")
             .help("Failures that were logged, with their repeats.")
@@ -40,6 +40,9 @@ public final class FailureLog {
             .withoutExemplars()
             .register();
 
+    private static final Pattern ABSENT_PEER = Pattern.compile("no control node answers|UNAVAILABLE: io exception");
+
+    private static volatile boolean processStarts;
     private static volatile boolean processStops;
 
     private final Logger log;
@@ -72,6 +75,12 @@ public final class FailureLog {
         this.recent = RECENT_BY_SOURCE.computeIfAbsent(new Source(log, component), source -> new HashMap<>());
     }
 
+    /** Nodes start in any order. Until the timer runs, attempts to reach an absent control node are logged at DEBUG. */
+    public static void processStarts(Executor timer) {
+        processStarts = true;
+        timer.execute(() -> processStarts = false);
+    }
+
     /** The process stops in order. Calls that this cuts off are expected to fail, and are logged at DEBUG. */
     public static void processStops() {
         processStops = true;
@@ -100,7 +109,7 @@ public final class FailureLog {
             return;
         }
         failures.inc();
-        if (processStops || countIfRepeated(failure)) {
+        if (processStops || (processStarts && ABSENT_PEER.matcher(text).find()) || countIfRepeated(failure)) {
             write(log.atDebug(), failure, "");
         } else {
             write(log.atWarn().setCause(stack), failure, "");

@@ -43,6 +43,17 @@ class FailureLogTest {
     }
 
     @Test
+    void anAbsentControlNodeIsNoWarningDuringTheStart() {
+        FailureLog.processStarts(timers::add);
+        failures.warn("read", "a", "no control node answers");
+        failures.warn("read", "a", "disk full");
+        passMinute();
+        failures.warn("read", "b", "no control node answers");
+        assertThat(warnings())
+                .containsExactly("agent: cannot read a: disk full", "agent: cannot read b: no control node answers");
+    }
+
+    @Test
     void causesThatDifferInQuotedNamesAreOne() {
         failures.warn("create", "a", "pods \"web-xkqzb\" is forbidden");
         failures.warn("create", "a", "pods \"web-rtwvn\" is forbidden");
