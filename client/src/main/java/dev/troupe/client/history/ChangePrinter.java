@@ -40,7 +40,7 @@ public final class ChangePrinter {
     }
 
     private static String mark(JsonNode event) {
-        return Origin.of(Json.text(event, "user")).isPerson() ? "* " : "  ";
+        return Json.text(event, "origin").equals(Origin.PERSON.text()) ? "* " : "  ";
     }
 
     /** Whether a person reads the output. */

@@ -169,6 +169,11 @@ final class ClusterNodeMonitor implements NodeMonitor {
     }
 
     @Override
+    public synchronized boolean hasLeft(String node) {
+        return workers.hasLeft(node) || departures.hasLeft(node);
+    }
+
+    @Override
     public synchronized Optional<Duration> silence(String node) {
         if (MemberDepartures.isMember(node, cluster.state())) {
             return reachability(node) == NodeReachability.HERE

@@ -78,6 +78,10 @@ final class MemberDepartures {
         return false;
     }
 
+    boolean hasLeft(String node) {
+        return departures.get(node) instanceof Departure departure && departure.graceful();
+    }
+
     /** The time since the node left, or since this node started to watch. */
     Duration absence(String node, Instant now) {
         Departure departure = departures.get(node);

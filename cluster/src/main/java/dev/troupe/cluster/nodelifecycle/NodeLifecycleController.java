@@ -201,8 +201,7 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         }
         // A node that is not to be emptied gets the taints of one that will return.
         boolean spared = reachability == NodeReachability.LOST && (brake != Brake.NONE || !brakes.mayEvict(summary));
-        return ReconcileResult.all(
-                List.of(createMissingLease(node), updateHealth(node, spared ? NodeReachability.AWAY : reachability)));
+        return ReconcileResult.all(List.of(createMissingLease(node), updateHealth(node, reachability, spared)));
     }
 
     private void warnOfBrake(StoredObject node) {
@@ -226,18 +225,21 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
                 writer.create(key, NodeLeasePlan.lease(name, node.header().uid(), lease, now())));
     }
 
-    private CompletionStage<ReconcileResult> updateHealth(StoredObject node, NodeReachability reachability) {
+    private CompletionStage<ReconcileResult> updateHealth(
+            StoredObject node, NodeReachability reachability, boolean spared) {
         NodeView view = node.asNode();
         ObjectWriter health = reachability.mayAnswer()
                 ? writer
                 : writer.because(LostNodePods.silence(node.key().name()));
-        ObjectNode status = NodeHealthPlan.statusPatch(view, reachability, now());
+        ObjectNode status = NodeHealthPlan.statusPatch(
+                view, reachability, monitor.hasLeft(node.key().name()), now());
         if (status != null) {
             String message = "Node " + node.key().name() + " status is now: NodeNotReady";
             context.events().record(node, "", "Normal", "NodeNotReady", message, COMPONENT);
             return ReconcileResult.of(health.status(node.key(), status));
         }
-        ObjectNode taints = NodeHealthPlan.taintPatch(view, Long.toString(node.revision()), reachability, now());
+        ObjectNode taints = NodeHealthPlan.taintPatch(
+                view, Long.toString(node.revision()), spared ? NodeReachability.AWAY : reachability, now());
         return taints == null ? ReconcileResult.nothing() : ReconcileResult.of(health.merge(node.key(), taints));
     }
 

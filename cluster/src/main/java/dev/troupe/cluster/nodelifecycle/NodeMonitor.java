@@ -11,6 +11,11 @@ public interface NodeMonitor {
 
     NodeReachability reachability(String node);
 
+    /** Whether the node has announced that it stops. */
+    default boolean hasLeft(String node) {
+        return false;
+    }
+
     /** How long the node has been silent; empty if it has answered lately. A node is silent before it is lost. */
     Optional<Duration> silence(String node);
 

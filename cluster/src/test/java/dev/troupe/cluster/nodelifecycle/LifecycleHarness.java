@@ -33,6 +33,7 @@ abstract class LifecycleHarness {
     final ManualClock clock = new ManualClock();
     final InMemoryCluster cluster = new InMemoryCluster(clock);
     final Map<String, NodeReachability> reachability = new HashMap<>();
+    final Set<String> left = new HashSet<>();
     final Set<String> fencing = new HashSet<>();
     final Map<String, Instant> fenced = new HashMap<>();
     final Map<String, Instant> silentSince = new HashMap<>();
@@ -50,6 +51,11 @@ abstract class LifecycleHarness {
             @Override
             public NodeReachability reachability(String node) {
                 return reachability.getOrDefault(node, NodeReachability.HERE);
+            }
+
+            @Override
+            public boolean hasLeft(String node) {
+                return left.contains(node);
             }
 
             @Override

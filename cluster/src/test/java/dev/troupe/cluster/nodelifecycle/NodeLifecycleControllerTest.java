@@ -10,6 +10,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.testkit.Builders;
 import java.util.HashMap;
@@ -116,5 +117,26 @@ class NodeLifecycleControllerTest extends LifecycleHarness {
         assertThat(cluster.existing(orphan).header().terminating()).isTrue();
         pass(70);
         assertThat(pods()).as("overdue").doesNotContain("orphan");
+    }
+
+    @Test
+    void aPlannedStopIsNamedUntilTheNodeIsLost() {
+        left.add("node-1");
+        reachability.put("node-1", NodeReachability.AWAY);
+        pass(2);
+        assertThat(readyMessage()).isEqualTo(ShutdownNotice.STOPPED);
+        lose("node-1");
+        assertThat(readyMessage()).isEqualTo("Kubelet stopped posting node status.");
+    }
+
+    @Test
+    void aCrashIsNoPlannedStop() {
+        reachability.put("node-1", NodeReachability.AWAY);
+        pass(2);
+        assertThat(readyMessage()).isEqualTo("Kubelet stopped posting node status.");
+    }
+
+    private String readyMessage() {
+        return cluster.existing(NODE).asNode().status().condition("Ready").message();
     }
 }

@@ -110,7 +110,7 @@ final class DifferenceAuthors {
             if (newer != null) {
                 compare(entry, newer);
             }
-            Origin origin = Origin.of(entry);
+            Origin origin = Origin.listed(entry);
             newer = isChanged && origin.isPerson() ? entry : null;
             boolean counts = isInPeriod && (!isDeleted || entry.event().verb().equals("delete"));
             if (counts && !origin.isPerson() && !others.contains(origin)) {

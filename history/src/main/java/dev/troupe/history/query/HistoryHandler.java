@@ -145,10 +145,9 @@ public final class HistoryHandler {
         Selectors selectors = new Selectors(query, resources, kinds);
         boolean onlyPeople = query.flag("people");
         Consumer<JournalEntry> tell = entry -> {
-            if (visible.shows(entry)
-                    && selectors.selects(entry)
-                    && (!onlyPeople || Origin.of(entry).isPerson())) {
-                line(out, ChangeJson.of(entry).put("origin", Origin.of(entry).text()));
+            Origin origin = Origin.listed(entry);
+            if (visible.shows(entry) && selectors.selects(entry) && (!onlyPeople || origin.isPerson())) {
+                line(out, ChangeJson.of(entry).put("origin", origin.text()));
             }
         };
         // Errors must be detected before the first line is sent.

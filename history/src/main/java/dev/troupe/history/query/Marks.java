@@ -8,6 +8,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.node.ShutdownNotice;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -24,9 +25,6 @@ final class Marks {
 
     private static final Set<String> ROLLING =
             Set.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.DAEMON_SETS);
-
-    /** Operators write these all the time, with the origin of a person. */
-    private static final Set<String> NOISE = Set.of(Resources.EVENTS, Resources.LEASES);
 
     enum Type {
         PERSON,
@@ -76,7 +74,7 @@ final class Marks {
     private static Optional<String> text(Type type, JournalEntry entry) {
         String resource = entry.key().resource();
         return switch (type) {
-            case PERSON -> fact(entry, _ -> Origin.of(entry).isPerson() && !NOISE.contains(resource));
+            case PERSON -> fact(entry, _ -> Origin.listed(entry).isPerson());
             case ROLLOUT ->
                 ROLLING.contains(resource) && changesTemplate(entry) ? Optional.of("new template") : Optional.empty();
             case FAILURE -> fact(entry, fact -> isFailure(fact, entry)).or(() -> stuckContainer(entry));
@@ -125,6 +123,7 @@ final class Marks {
         return Optional.ofNullable(entry.event().mergePatch())
                 .map(patch -> Conditions.in(patch.at("/status/conditions"), "Ready"))
                 .filter(ready -> Json.text(ready, "status").equals("Unknown"))
+                .filter(ready -> !Json.text(ready, "message").equals(ShutdownNotice.STOPPED))
                 .map(_ -> "does not answer");
     }
 }

@@ -111,6 +111,9 @@ final class NodeOutages {
     private static WhyAnswer.Step notReady(Numbered row) {
         ConditionView ready = ready(row.entry());
         String node = "node " + row.entry().key().name();
+        if (ready.message().equals(ShutdownNotice.STOPPED)) {
+            return new WhyAnswer.Step("Troupe on " + node + " was stopped in order", row.entry());
+        }
         return new WhyAnswer.Step(
                 ready.status().equals("False")
                         ? node + " reported: " + ready.message()

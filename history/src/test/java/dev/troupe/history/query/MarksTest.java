@@ -10,11 +10,14 @@ import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MarksTest {
     private static final String NODE = "system:node:one";
@@ -110,5 +113,30 @@ class MarksTest {
             marks.take(row(10 * step, NODE, "pods", CRASH, "{}"), _ -> true);
         }
         assertThat(marksOf()).hasSize(2_000).startsWith("failure at 20 x1");
+    }
+
+    @Test
+    void aPlannedStopIsNoLoss() {
+        String stopped = ready("Unknown\",\"message\":\"" + ShutdownNotice.STOPPED);
+        assertThat(marksOf(row(1, NODE, "nodes", new DomainEvent.Updated("status"), stopped)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | 0 | leases.coordination.k8s.io | {"spec":{"renewTime":"x"}}
+            0 | 1 | leases.coordination.k8s.io | {"spec":{"holderIdentity":"x"}}
+            0 | 0 | events                     | {"count":2}
+            0 | 1 | applications.argoproj.io   | {"metadata":{"generation":2},"status":{"a":1}}
+            0 | 1 | configmaps                 | {"metadata":{"annotations":{"control-plane.alpha.kubernetes.io/leader":"x"}}}
+            1 | 1 | configmaps                 | {"data":{"status":"x"}}
+            1 | 1 | deployments.apps           | {"spec":{"replicas":2},"status":{"a":1}}
+            1 | 1 | deployments.apps           | {"metadata":{"labels":null}}
+            """)
+    void theRoutineOfOperatorsIsNoChangeByAPerson(int ofAccount, int ofUser, String resource, String patch) {
+        DomainEvent updated = new DomainEvent.Updated("");
+        assertThat(marksOf(row(1, "system:serviceaccount:cd:argo", resource, updated, patch)))
+                .hasSize(ofAccount);
+        assertThat(marksOf(row(11, "ann", resource, updated, patch))).hasSize(ofAccount + ofUser);
     }
 }

@@ -40,19 +40,24 @@ public final class NodeHealthPlan {
     private NodeHealthPlan() {}
 
     /** The merge patch for the status of an unreachable node; null if the status is correct. */
-    public static @Nullable ObjectNode statusPatch(NodeView node, NodeReachability presence, Instant now) {
+    public static @Nullable ObjectNode statusPatch(
+            NodeView node, NodeReachability presence, boolean hasLeft, Instant now) {
         if (presence == NodeReachability.HERE || presence == NodeReachability.UNKNOWN) {
             return null; // the node's own agent reports its status
         }
+        boolean planned = hasLeft && presence == NodeReachability.AWAY;
         ArrayNode conditions = node.status().copyConditions();
         boolean changed = false;
         for (ConditionView condition : node.status().conditions()) {
+            boolean overdue =
+                    presence == NodeReachability.LOST && condition.message().equals(ShutdownNotice.STOPPED);
             // A network plugin sets its condition when it starts, and would not correct it.
-            if (!condition.status().equals("Unknown") && !condition.type().equals(NETWORK)) {
+            if ((overdue || !condition.status().equals("Unknown"))
+                    && !condition.type().equals(NETWORK)) {
                 changed = true;
                 Conditions.set(conditions, condition.type(), "Unknown", now)
                         .put("reason", "NodeStatusUnknown")
-                        .put("message", "Kubelet stopped posting node status.");
+                        .put("message", planned ? ShutdownNotice.STOPPED : "Kubelet stopped posting node status.");
             }
         }
         if (!changed) {

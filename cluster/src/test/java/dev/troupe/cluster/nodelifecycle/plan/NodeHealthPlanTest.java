@@ -55,7 +55,8 @@ class NodeHealthPlanTest {
                         NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
                 .containsExactly(
                         "node.kubernetes.io/not-ready:NoSchedule", "node.kubernetes.io/network-unavailable:NoSchedule");
-        assertThat(Objects.requireNonNull(NodeHealthPlan.statusPatch(NodeView.of(node), NodeReachability.LOST, NOW))
+        assertThat(Objects.requireNonNull(
+                                NodeHealthPlan.statusPatch(NodeView.of(node), NodeReachability.LOST, false, NOW))
                         .at("/status/conditions")
                         .findValuesAsText("status"))
                 .as("the plugin's condition stays")
@@ -64,8 +65,8 @@ class NodeHealthPlanTest {
 
     @Test
     void nothingIsKnownOfALostNode() {
-        ObjectNode patch =
-                Objects.requireNonNull(NodeHealthPlan.statusPatch(node("True", "[]"), NodeReachability.LOST, NOW));
+        ObjectNode patch = Objects.requireNonNull(
+                NodeHealthPlan.statusPatch(node("True", "[]"), NodeReachability.LOST, false, NOW));
         for (JsonNode condition : patch.at("/status/conditions")) {
             assertThat(condition.path("status").asText()).isEqualTo("Unknown");
             assertThat(condition.path("reason").asText()).isEqualTo("NodeStatusUnknown");
@@ -73,14 +74,14 @@ class NodeHealthPlanTest {
         }
         ObjectNode told = tree("True", "[]");
         told.set("status", patch.path("status"));
-        assertThat(NodeHealthPlan.statusPatch(NodeView.of(told), NodeReachability.LOST, NOW))
+        assertThat(NodeHealthPlan.statusPatch(NodeView.of(told), NodeReachability.LOST, false, NOW))
                 .as("twice")
                 .isNull();
     }
 
     @Test
     void aNodeThatIsHereSpeaksForItself() {
-        assertThat(NodeHealthPlan.statusPatch(node("Unknown", "[]"), NodeReachability.HERE, NOW))
+        assertThat(NodeHealthPlan.statusPatch(node("Unknown", "[]"), NodeReachability.HERE, false, NOW))
                 .isNull();
     }
 

@@ -1,9 +1,12 @@
 package dev.troupe.protocol.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Who wrote a row: somebody who declares what should be, or a part of Troupe that derives the rest. */
 public enum Origin {
@@ -19,6 +22,8 @@ public enum Origin {
     private static final String SYSTEM_PREFIX = UserInfo.system("").user();
     private static final String ADD_ONS = UserInfo.system("add-ons").user();
     private static final String NODE_AGENT = UserInfo.system("node-agent").user();
+    private static final Pattern ROUTINE_FIELD = Pattern.compile(
+            "\\.status|\\.metadata\\.(managedFields|generation|finalizers|annotations\\..*kubernetes\\.io/leader)");
 
     /** By name, because people keep service accounts in kube-system too. Each has a role {@code system:controller:NAME}. */
     private static final Set<String> CONTROLLERS = Set.of(
@@ -104,6 +109,31 @@ public enum Origin {
                 ? CONTROLLERS.contains(user.substring(UserInfo.CONTROLLER_PREFIX.length()))
                 : user.equals(UserInfo.SCHEDULER.user()) || (user.startsWith(SYSTEM_PREFIX) && !user.equals(ADD_ONS));
         return controller ? CONTROLLER : PERSON;
+    }
+
+    /** The origin in lists of changes, where the routine writes of operators count as those of controllers. */
+    public static Origin listed(JournalEntry entry) {
+        return of(entry) == PERSON && isRoutine(entry) ? CONTROLLER : of(entry);
+    }
+
+    /** The content decides, because an account such as Argo CD's both deploys and reports. */
+    private static boolean isRoutine(JournalEntry entry) {
+        boolean program = entry.event().by().user().startsWith("system:serviceaccount:");
+        JsonNode patch = entry.exists() ? entry.event().mergePatch() : null;
+        return switch (entry.key().resource()) {
+            case Resources.EVENTS -> program || entry.exists();
+            case Resources.LEASES ->
+                program || (patch != null && !patch.path("spec").has("holderIdentity"));
+            default -> program && patch != null && isRoutine("", patch);
+        };
+    }
+
+    private static boolean isRoutine(String path, JsonNode patch) {
+        return ROUTINE_FIELD.matcher(path).matches()
+                || (patch.isObject()
+                        && !patch.isEmpty()
+                        && patch.propertyStream()
+                                .allMatch(field -> isRoutine(path + '.' + field.getKey(), field.getValue())));
     }
 
     /** Whether people or their tools wrote it. */
