@@ -93,7 +93,8 @@ final class Chains {
             case ENDED -> search.start(row, Chains::hasEnded);
             case SURPLUS, CORRECTS, UNUSED, CONFIG -> acted.get();
             case PREEMPTED, BELONGS, VOLUME -> search.creation(acted.get());
-            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, GUARD, STOPPED -> null;
+            case GUARD -> UndoneChanges.by(search, row).stream().findFirst().orElse(null);
+            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, STOPPED -> null;
         };
     }
 

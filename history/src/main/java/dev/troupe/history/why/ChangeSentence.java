@@ -65,6 +65,19 @@ final class ChangeSentence {
         return fields(before, after).stream().anyMatch(field -> !field.path().startsWith("metadata."));
     }
 
+    /** The changed fields that pods start with. An image that was only pinned to its digest has not changed. */
+    static List<String> podInputs(JsonNode before, JsonNode after) {
+        return fields(before, after).stream()
+                .filter(field -> !field.path().endsWith("].image") || !isPin(field.before(), field.after()))
+                .map(Field::path)
+                .filter(path -> path.matches("(data|binaryData|spec\\.template)\\..*"))
+                .toList();
+    }
+
+    private static boolean isPin(JsonNode image, JsonNode pin) {
+        return pin.asText().replace(image.asText() + '@', "").matches("(.*/import-.*@)?sha256:.*");
+    }
+
     /** The rest of a sentence after its subject: {@code scaled Deployment web from 2 to 3}. */
     static String of(JsonNode before, JsonNode after, String object) {
         List<Field> fields = fields(before, after);

@@ -59,10 +59,16 @@ record Explanation(
             if (last.entry().key().resource().equals(Resources.NODES)) {
                 answers.addAll(NodeOutages.of(rows, last));
             }
+            answers.addAll(UndoneChanges.of(rows, last.entry(), visible));
             WhyAnswer change = lastChange(chains, last);
             if (isChange(change)) {
                 answers.add(change);
             }
+        }
+        List<String> untold = new ArrayList<>(warnings);
+        answers.forEach(answer -> answer.steps().forEach(step -> untold.remove(step.text())));
+        if (!untold.isEmpty()) {
+            answers.add(WhyAnswer.of("warnings", name + " has had warnings", untold));
         }
         Optional<Numbered> creation = found(rows, search -> search.creation(last));
         answers.add(chains.answer(

@@ -1,5 +1,6 @@
 package dev.troupe.history.why;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
@@ -24,20 +25,31 @@ record PresentState(HistoryParts parts, UserInfo caller) {
 
     /** The messages of an object's latest warning Events. */
     List<String> warnings(StoredObject object) {
-        String uid = object.header().uid();
-        String prefix = object.key().name() + '.';
-        return list(Resources.EVENTS, object, event -> event.key().name().startsWith(prefix))
+        String name = object.key().name();
+        boolean pod = object.key().resource().equals(Resources.PODS);
+        Set<String> inStatus = pod ? Set.of("FailedScheduling", "BackOff", "Failed") : Set.of();
+        return list(Resources.EVENTS, object, event -> event.mentions(name))
                 .sorted(Comparator.comparingLong(StoredObject::revision).reversed())
                 .map(StoredObject::view)
                 .filter(event -> Json.text(event, "type").equals("Warning")
-                        && Json.text(event.path("involvedObject"), "uid").equals(uid)
-                        // These repeat the status.
-                        && !Set.of("FailedScheduling", "BackOff", "Failed").contains(Json.text(event, "reason")))
+                        && refersTo(event.path("involvedObject"), object)
+                        && !inStatus.contains(Json.text(event, "reason")))
                 .map(event -> "Event " + Json.text(event, "reason") + ": "
-                        + Json.text(event, "message").strip())
+                        + Json.text(event, "message").strip()
+                        + (event.hasNonNull("lastTimestamp") ? " (" + Json.text(event, "lastTimestamp") + ')' : ""))
                 .distinct()
                 .limit(MOST)
                 .toList();
+    }
+
+    /** Some writers omit the uid, and those that report on a Node put its name there. */
+    private static boolean refersTo(JsonNode reference, StoredObject object) {
+        String uid = Json.text(reference, "uid");
+        String name = object.key().name();
+        return uid.isEmpty() || uid.equals(name)
+                ? Json.text(reference, "kind").equals(object.kind())
+                        && Json.text(reference, "name").equals(name)
+                : uid.equals(object.header().uid());
     }
 
     /** Why a workload is not as it should be: pods that it cannot create, and pods to ask about next. */
@@ -90,9 +102,10 @@ record PresentState(HistoryParts parts, UserInfo caller) {
                 || parts.authorizer().rolesAllow(caller, "list", resource, namespace, "");
     }
 
-    /** Objects in the namespace of another. */
+    /** Objects in the namespace of another. The Events of an object without a namespace are in {@code default}. */
     private Stream<StoredObject> list(String resource, StoredObject beside, Predicate<StoredObject> wanted) {
-        String namespace = beside.key().namespace();
+        boolean inDefault = beside.key().namespace().isEmpty() && resource.equals(Resources.EVENTS);
+        String namespace = inDefault ? "default" : beside.key().namespace();
         return mayList(resource, namespace) && !namespace.isEmpty()
                 ? parts
                         .feed()
