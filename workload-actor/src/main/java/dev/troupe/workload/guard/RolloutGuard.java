@@ -14,13 +14,15 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.workload.guard.NotesStore.Loaded;
 import dev.troupe.workload.guard.plan.ConfigContent;
 import dev.troupe.workload.guard.plan.GuardHistory;
 import dev.troupe.workload.guard.plan.GuardNotes;
 import dev.troupe.workload.guard.plan.GuardNotes.Author;
 import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
-import dev.troupe.workload.guard.plan.GuardPhase;
+import dev.troupe.workload.guard.plan.GuardNotes.Undoing;
+import dev.troupe.workload.guard.plan.GuardPod;
 import dev.troupe.workload.guard.plan.GuardSetting;
 import dev.troupe.workload.guard.plan.GuardedWorkload;
 import dev.troupe.workload.guard.plan.ReloadRules;
@@ -76,7 +78,10 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
 
     @Override
     public List<FeedFilter> watched() {
-        return Stream.of(List.of(Resources.NAMESPACES), GuardedWorkload.RESOURCES, ConfigContent.RESOURCES)
+        return Stream.of(
+                        List.of(Resources.NAMESPACES, Resources.PODS),
+                        GuardedWorkload.RESOURCES,
+                        ConfigContent.RESOURCES)
                 .flatMap(List::stream)
                 .map(FeedFilter::of)
                 .toList();
@@ -87,6 +92,8 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
         ResourceKey key = change.object().key();
         if (key.resource().equals(Resources.NAMESPACES)) {
             namespaceChanged(change, queue);
+        } else if (key.resource().equals(Resources.PODS)) {
+            podChanged(change.previous(), change.object());
         } else if (GuardedWorkload.RESOURCES.contains(key.resource())) {
             workloadChanged(change, queue);
         } else {
@@ -96,6 +103,17 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
                     queue.accept(workload);
                 }
             });
+        }
+    }
+
+    private void podChanged(@Nullable StoredObject before, StoredObject pod) {
+        var guards = byNamespace.get(pod.key().namespace());
+        if (guards != null
+                && before != null
+                && PodPhases.finished(pod)
+                && !PodPhases.finished(before)
+                && GuardPod.failedByItself(pod)) {
+            guards.values().forEach(guard -> guard.podFailed(pod));
         }
     }
 
@@ -172,22 +190,23 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
         if (!isSigned(workload.object(), notes) && notes.guarding() != null) {
             return save(workload.object(), loaded, notes);
         }
-        if (setting.isPresent() && notes.guarding() instanceof Guarding guard && guard.sentence() != null) {
+        if (setting.isPresent() && notes.guarding() instanceof Undoing guard) {
             return undo(workload, loaded, notes, guard);
         }
         Instant now = context.clock().instant();
         WorkloadGuard memory = memory(workload.key());
         WorkloadGuard.Restart restart = memory.restart(workload, rules, notes.running(), now);
-        Guarding guard = setting.map(asked -> memory.guard(workload, asked, notes.guarding(), revision, now))
-                .orElse(null);
+        GuardNotes restarted = notes.with(restart.running(), notes.images(), notes.guarding());
+        GuardNotes next = setting.map(asked -> memory.guard(workload, asked, restarted, revision, now))
+                .orElse(notes.with(restart.running(), Map.of(), null));
+        Guarding guard = next.guarding();
         if (guard == null) {
             memory.unguarded();
         }
-        GuardNotes next = notes.with(restart.running(), guard);
         if (!next.equals(loaded.notes())) {
             return save(workload.object(), loaded, next);
         }
-        boolean waits = guard != null && (guard.watched() != null || guard.hold() != null);
+        boolean waits = guard != null && (!(guard instanceof GuardNotes.Idle) || guard.hold() != null);
         ReconcileResult later = ReconcileResult.again(waits ? RolloutEvidence.LOOK_EVERY : null)
                 .and(ReconcileResult.again(restart.again()));
         return (restart.cause() == null ? reports.show(workload, guard) : restart(workload, restart.cause()))
@@ -215,7 +234,7 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
     }
 
     private CompletionStage<ReconcileResult> undo(
-            GuardedWorkload workload, Loaded loaded, GuardNotes notes, Guarding guard) {
+            GuardedWorkload workload, Loaded loaded, GuardNotes notes, Undoing guard) {
         Author author = notes.author();
         if (GuardSetting.valueOf(workload.object()).isEmpty()) {
             StoredObject namespace = namespace(workload).orElseThrow();
@@ -230,10 +249,10 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
                 .thenCompose(next -> {
                     // The pods of the old template have started with the old values.
                     Map<String, String> running = new TreeMap<>(notes.running());
-                    if (next.report().phase() == GuardPhase.UNDONE) {
+                    if (next instanceof GuardNotes.Recovering) {
                         guard.good().configs().forEach(running::replace);
                     }
-                    return save(workload.object(), loaded, notes.with(running, next));
+                    return save(workload.object(), loaded, notes.with(running, notes.images(), next));
                 });
     }
 

@@ -7,19 +7,24 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.guard.plan.ConfigContent;
 import dev.troupe.workload.guard.plan.GuardFinding;
+import dev.troupe.workload.guard.plan.GuardNotes;
 import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
 import dev.troupe.workload.guard.plan.GuardNotes.Hold;
+import dev.troupe.workload.guard.plan.GuardNotes.Recovering;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
-import dev.troupe.workload.guard.plan.GuardNotes.Watched;
+import dev.troupe.workload.guard.plan.GuardNotes.Watching;
 import dev.troupe.workload.guard.plan.GuardScene;
 import dev.troupe.workload.guard.plan.GuardSetting;
 import dev.troupe.workload.guard.plan.GuardSteps;
 import dev.troupe.workload.guard.plan.GuardedWorkload;
+import dev.troupe.workload.guard.plan.ImagePins;
 import dev.troupe.workload.guard.plan.ReloadRules;
 import dev.troupe.workload.guard.plan.RolloutEvidence;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,10 +36,12 @@ import org.jspecify.annotations.Nullable;
 /** What the controller knows in memory about one workload, and the steps that need it. */
 final class WorkloadGuard {
     private static final int UNDO_ATTEMPTS = 20;
+    private static final int MAX_FAILED_PODS = 100;
 
     private final Controller.Context context;
     private final GuardPorts ports;
     private final Map<ResourceKey, Digested> digests = new HashMap<>();
+    private final List<StoredObject> failedPods = new ArrayList<>();
     private @Nullable GuardedWorkload beforeTemplateChange;
     private long templateChange;
     private long knownTemplateChange;
@@ -66,6 +73,14 @@ final class WorkloadGuard {
     void templateChanged(StoredObject before, long revision) {
         beforeTemplateChange = new GuardedWorkload(before);
         templateChange = revision;
+    }
+
+    /** StatefulSets and DaemonSets delete a failed pod at once, so the next look would miss it. */
+    void podFailed(StoredObject pod) {
+        failedPods.add(pod);
+        if (failedPods.size() > MAX_FAILED_PODS) {
+            failedPods.removeFirst();
+        }
     }
 
     /** Whether its last reconciliation has looked for this ConfigMap or Secret. */
@@ -126,12 +141,12 @@ final class WorkloadGuard {
     }
 
     /**
-     * The guard's next state, unless it is carrying out a sentence.
+     * The notes with the guard's next state, unless it is carrying out a sentence.
      *
      * @param revision of the view before the workload was read
      */
-    Guarding guard(
-            GuardedWorkload workload, GuardSetting setting, @Nullable Guarding before, long revision, Instant now) {
+    GuardNotes guard(GuardedWorkload workload, GuardSetting setting, GuardNotes notes, long revision, Instant now) {
+        Guarding before = notes.guarding();
         Setup present = setup(workload);
         // The annotation may have come with the change.
         GuardedWorkload earlier = templateChange > knownTemplateChange ? beforeTemplateChange : null;
@@ -141,7 +156,7 @@ final class WorkloadGuard {
                 GuardSteps.armed(before, setting, before != null || earlier == null ? present : setup(earlier), now);
         Duration window = setting.window();
         if (window == null) {
-            return armed;
+            return notes.with(notes.running(), Map.of(), armed);
         }
         Guarding guard = GuardSteps.notice(
                 GuardSteps.settle(armed, window, now),
@@ -150,29 +165,32 @@ final class WorkloadGuard {
                 now);
         if (guard.hold() instanceof Hold hold) {
             Duration age = Duration.between(Instant.ofEpochMilli(guard.report().at()), now);
-            guard = RolloutHolds.lasts(hold, age, context.feed(), workload) ? guard : guard.released();
+            guard = RolloutHolds.lasts(hold, age, context.feed(), workload) ? guard : GuardSteps.release(guard);
         }
-        if (!(guard.watched() instanceof Watched watched)) {
+        GuardScene scene =
+                GuardScene.read(context.feed(), workload, guard.good().template(), failedPods, now);
+        var images = ImagePins.remember(notes.images(), guard, scene);
+        Map<String, String> pins = ImagePins.moved(images, guard, scene);
+        if (guard instanceof Watching watching) {
+            GuardFinding finding = look(watching, scene, armed instanceof Watching, window, now);
+            if (restartDue == null || GuardSteps.watchesTemplate(guard)) { // else the restart belongs to this change
+                guard = GuardSteps.judge(
+                        watching, finding, pins, revision, () -> RolloutHolds.begin(context.feed(), workload), now);
+            }
+        } else {
             observation = null;
-            return guard;
+            guard = guard instanceof Recovering after ? GuardSteps.recover(after, scene, pins, window, now) : guard;
         }
-        if (observation == null || !observation.evidence().follows(guard.good(), watched)) {
+        return notes.with(notes.running(), images, guard);
+    }
+
+    private GuardFinding look(Watching guard, GuardScene scene, boolean wasWatching, Duration window, Instant now) {
+        if (observation == null || !observation.evidence().follows(guard.good(), guard.watched())) {
             observation = new Observation(
-                    new RolloutEvidence(guard.good(), watched, observation == null && armed.watched() != null),
-                    new ProxyPoll(ports, context.feed(), workload.key().namespace()));
+                    new RolloutEvidence(guard.good(), guard.watched(), observation == null && wasWatching),
+                    new ProxyPoll(ports, context.feed(), scene.workload().key().namespace()));
         }
-        GuardFinding finding = observation
-                .evidence()
-                .look(
-                        GuardScene.read(context.feed(), workload, now),
-                        window,
-                        observation.proxies().latest(now),
-                        now);
-        if (restartDue != null && !guard.watchesTemplate()) {
-            return guard; // the restart belongs to this change
-        }
-        return GuardSteps.judge(
-                guard, watched, finding, revision, () -> RolloutHolds.begin(context.feed(), workload), now);
+        return observation.evidence().look(scene, window, observation.proxies().latest(now), now);
     }
 
     /** Counts an attempt to carry out a sentence. The pauses between all attempts add up to about six minutes. */
@@ -187,7 +205,7 @@ final class WorkloadGuard {
     }
 
     private boolean isSick(GuardedWorkload workload, String template, Duration window, Instant now) {
-        GuardScene scene = GuardScene.read(context.feed(), workload, now);
+        GuardScene scene = GuardScene.read(context.feed(), workload, template, failedPods, now);
         return scene.has(template)
                 ? scene.isSick(template, window.multipliedBy(2), now)
                 : beforeTemplateChange != null && beforeTemplateChange.isDown();

@@ -44,9 +44,9 @@ class ITGuardOfFormat4 {
         GuardNotes notes = new NotesStore(cluster, new ObjectWriter(context, "test"))
                 .load(key)
                 .notes();
-        GuardNotes.Guarding guarding = Objects.requireNonNull(notes.guarding());
+        var guarding = (GuardNotes.Watching) Objects.requireNonNull(notes.guarding());
         assertThat(guarding.report().phase()).isEqualTo(GuardPhase.WATCHING);
-        assertThat(guarding.watchesTemplate()).isTrue();
-        assertThat(Objects.requireNonNull(guarding.watched()).change()).isEqualTo(GuardNotes.Setup.of(web, configs));
+        assertThat(guarding.watched().changesTemplateOf(guarding.good())).isTrue();
+        assertThat(guarding.watched().change()).isEqualTo(GuardNotes.Setup.of(web, configs));
     }
 }

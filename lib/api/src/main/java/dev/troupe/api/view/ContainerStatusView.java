@@ -17,6 +17,11 @@ public final class ContainerStatusView {
         return Json.text(tree, "name");
     }
 
+    /** Empty until the container has been created. */
+    public String imageID() {
+        return Json.text(tree, "imageID");
+    }
+
     public int restartCount() {
         return tree.path("restartCount").asInt();
     }

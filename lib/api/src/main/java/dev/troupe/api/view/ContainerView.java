@@ -40,6 +40,23 @@ public final class ContainerView {
                         ViewFields.list(rule.path("exitCodes").path("values"), JsonNode::asInt)));
     }
 
+    /** How long its probes let it take to start. */
+    public long startSeconds() {
+        return seconds(tree.path("startupProbe"), "failureThreshold")
+                + Math.max(
+                        seconds(tree.path("livenessProbe"), "failureThreshold"),
+                        seconds(tree.path("readinessProbe"), "successThreshold"));
+    }
+
+    private static long seconds(JsonNode probe, String threshold) {
+        long period = Math.max(
+                probe.path("periodSeconds").asInt(),
+                probe.path("timeoutSeconds").asInt());
+        long delay = probe.path("initialDelaySeconds").asInt();
+        return Math.min(
+                Integer.MAX_VALUE, delay + period * probe.path(threshold).asInt());
+    }
+
     public boolean hasRestartPolicy() {
         return !Json.text(tree, "restartPolicy").isEmpty();
     }

@@ -7,7 +7,7 @@ public sealed interface GuardFinding {
     /** The watch goes on. The fields are those of {@link GuardNotes.Watched}. */
     record Open(boolean sound, int oldErrorPercent) implements GuardFinding {}
 
-    /** @param tried whether a pod has started with the change */
+    /** @param tried false if no pod has started with a changed ConfigMap or Secret */
     record Passed(boolean tried) implements GuardFinding {}
 
     /** The time is over without a verdict. */

@@ -1,6 +1,10 @@
 package dev.troupe.workload.guard.plan;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.troupe.api.Json;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +14,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the guard must remember across failovers about one workload or namespace. It is stored as JSON (ADR 112).
+ * What the guard must remember across failovers about one workload or namespace. It is stored as JSON (ADR 112),
+ * which the previous release must be able to read (ADR 120).
  *
  * @param running the digests of the ConfigMaps and Secrets with which the pods were last restarted
+ * @param images what {@link ImagePins#remember} has returned
  * @param guarding null without a guard, and for a namespace
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 public record GuardNotes(
         String uid,
         @Nullable Author author,
         Map<String, String> running,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Map<String, String>> images,
         @Nullable Guarding guarding) {
     public static GuardNotes none(String uid) {
-        return new GuardNotes(uid, null, Map.of(), null);
+        return new GuardNotes(uid, null, Map.of(), Map.of(), null);
     }
 
     /**
@@ -30,7 +36,6 @@ public record GuardNotes(
      *
      * @param user null if the history does not tell
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Author(String value, @Nullable UserInfo user) {}
 
     /**
@@ -40,7 +45,6 @@ public record GuardNotes(
      * @param declared its hash without the annotation of restarts
      * @param configs digests by {@link ConfigContent#name}
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Setup(String template, String declared, Map<String, String> configs) {
         public static Setup of(GuardedWorkload workload, Map<String, String> configs) {
             return new Setup(workload.templateHash(), workload.declaredHash(), configs);
@@ -81,9 +85,12 @@ public record GuardNotes(
      * @param sound it has been rolled out for some seconds, and nothing speaks against it so far
      * @param oldErrorPercent the highest share of failed requests that the old pods have had
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Watched(
             Setup change, Setup seen, long since, long edited, boolean sick, boolean sound, int oldErrorPercent) {
+        public boolean changesTemplateOf(Setup good) {
+            return !change.template.equals(good.template);
+        }
+
         Watched with(Setup otherChange, Setup otherSeen, long otherEdited) {
             return new Watched(otherChange, otherSeen, since, otherEdited, sick, sound, oldErrorPercent);
         }
@@ -95,7 +102,6 @@ public record GuardNotes(
      * @param revision of the state that was judged
      * @param pods the uids of failing pods by name
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Sentence(long revision, String evidence, Map<String, String> pods) {}
 
     /**
@@ -103,7 +109,6 @@ public record GuardNotes(
      *
      * @param at in milliseconds of the epoch
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Report(GuardPhase phase, String message, long at) {}
 
     /**
@@ -112,48 +117,77 @@ public record GuardNotes(
      * @param release the name of the Secret of a Helm release that was waiting; empty for none
      * @param applied the digest of what {@code kubectl apply} had last applied
      */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Hold(String release, String applied) {}
 
-    /**
-     * @param good the setup to which an undo returns
-     * @param undone the parts of the latest undone changes
-     */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Guarding(
+    /** The state of a guard. {@link GuardSteps} has all transitions. */
+    public sealed interface Guarding {
+        /** The setup to which an undo returns. */
+        Setup good();
+
+        Report report();
+
+        /** The parts of the latest undone changes. */
+        List<List<String>> undone();
+
+        default @Nullable Hold hold() {
+            return null;
+        }
+
+        /** A stored state has no name; its fields tell which one it is. */
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Guarding read(Map<String, Object> stored) {
+            Class<? extends Guarding> state = stored.get("watched") != null
+                    ? (stored.get("sentence") != null ? Undoing.class : Watching.class)
+                    : (stored.get("undo") != null ? Recovering.class : Idle.class);
+            return Json.mapper().convertValue(stored, state);
+        }
+    }
+
+    public record Idle(Setup good, Report report, @Nullable Hold hold, List<List<String>> undone) implements Guarding {}
+
+    public record Watching(Setup good, Watched watched, Report report, List<List<String>> undone) implements Guarding {
+        Watching with(Watched other) {
+            return new Watching(good, other, report, undone);
+        }
+    }
+
+    /** @param pins what to write in place of the images whose tags have moved */
+    public record Undoing(
             Setup good,
-            @Nullable Watched watched,
-            @Nullable Sentence sentence,
+            Watched watched,
+            Sentence sentence,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> pins,
             Report report,
+            List<List<String>> undone)
+            implements Guarding {
+        public Undoing with(Sentence other, Map<String, String> otherPins) {
+            return new Undoing(good, watched, other, otherPins, report, undone);
+        }
+    }
+
+    /** The undo is written, and the old version has not yet run for a window. */
+    public record Recovering(
+            Setup good,
+            Undoing undo,
+            @JsonProperty("shown") Report report,
             @Nullable Hold hold,
-            List<List<String>> undone) {
-        Guarding with(Watched other) {
-            return new Guarding(good, other, sentence, report, hold, undone);
-        }
-
-        public Guarding with(@Nullable Sentence other) {
-            return new Guarding(good, watched, other, report, hold, undone);
-        }
-
-        public Guarding released() {
-            return new Guarding(good, watched, sentence, report, null, undone);
-        }
-
-        Guarding atRest(Setup accepted, Report last) {
-            return new Guarding(accepted, null, null, last, null, undone);
-        }
-
-        /** Whether a change of the template is being watched. */
-        public boolean watchesTemplate() {
-            return watched != null && !watched.change().template().equals(good.template());
+            List<List<String>> undone)
+            implements Guarding {
+        /** The previous release fails on a phase that it does not know. */
+        @JsonProperty("report")
+        Report compatibleReport() {
+            return report.phase == GuardPhase.UNDOING
+                    ? new Report(GuardPhase.UNDONE, report.message, report.at)
+                    : report;
         }
     }
 
     public GuardNotes by(@Nullable Author other) {
-        return new GuardNotes(uid, other, running, guarding);
+        return new GuardNotes(uid, other, running, images, guarding);
     }
 
-    public GuardNotes with(Map<String, String> digests, @Nullable Guarding other) {
-        return new GuardNotes(uid, author, digests, other);
+    public GuardNotes with(
+            Map<String, String> digests, Map<String, Map<String, String>> ids, @Nullable Guarding other) {
+        return new GuardNotes(uid, author, digests, ids, other);
     }
 }

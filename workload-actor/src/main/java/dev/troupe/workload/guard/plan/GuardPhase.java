@@ -7,6 +7,7 @@ public enum GuardPhase {
     PASSED("Passed", "True"),
     INCONCLUSIVE("Inconclusive", "Unknown"),
     INVALID("InvalidAnnotation", "Unknown"),
+    UNDOING("Undoing", "False"),
     UNDONE("Undone", "False"),
     UNDO_FAILED("UndoFailed", "False"),
     REAPPLIED("Reapplied", "False");

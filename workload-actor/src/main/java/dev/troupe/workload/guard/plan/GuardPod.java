@@ -1,27 +1,48 @@
 package dev.troupe.workload.guard.plan;
 
+import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.api.view.ContainerView;
 import dev.troupe.api.view.PodStatusView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.DisruptionTarget;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A pod of a guarded workload that has not finished.
+ * A pod of a guarded workload.
  *
  * @param template the hash of its template
- * @param excused the state of its node, or of the nodes that it waits for, explains any trouble
+ * @param excused the state of its node explains any trouble, or it has no node and the old template would get none either
  */
 public record GuardPod(StoredObject object, String template, boolean excused) {
     /** The reasons with which a container ends when its machine or runtime is lost. */
     private static final Set<String> LOST = Set.of("Unknown", "ContainerStatusUnknown");
 
     private static final Duration STARTING = Duration.ofSeconds(30);
+
+    /** Init containers have no probes. This is the default of {@code progressDeadlineSeconds}. */
+    private static final Duration INIT_TIMEOUT = Duration.ofMinutes(10);
+
+    /** Whether its node has evicted or rejected a finished pod for the pod's own limits or settings. */
+    public static boolean failedByItself(StoredObject pod) {
+        PodStatusView status = pod.asPod().status();
+        return status.reason().matches("Evicted|SysctlForbidden|AppArmor|.*NotSupported")
+                && !status.condition(DisruptionTarget.CONDITION).isTrue()
+                && !status.message().contains("The node had condition");
+    }
+
+    static Map<String, String> uids(List<GuardPod> pods) {
+        return pods.stream().limit(100).collect(Collectors.toMap(GuardPod::name, GuardPod::uid));
+    }
 
     String uid() {
         return object.header().uid();
@@ -37,6 +58,43 @@ public record GuardPod(StoredObject object, String template, boolean excused) {
 
     boolean isReady() {
         return status().isReady();
+    }
+
+    boolean isReadyFor(Duration time, Instant now) {
+        Instant since = status().condition("Ready").lastTransitionTime();
+        return isReady() && since != null && !since.plus(time).isAfter(now);
+    }
+
+    /** The time that its init containers have taken or may take, and that the probes of its created containers allow. */
+    Duration startAllowance() {
+        List<ContainerView> created = createdContainers();
+        Duration time = Duration.ofSeconds(
+                created.stream().mapToLong(ContainerView::startSeconds).sum());
+        ConditionView initialized = status().condition("Initialized");
+        if (initialized.isTrue() && initialized.lastTransitionTime() instanceof Instant end) {
+            time = time.plus(Duration.between(createdAt(), end).abs());
+        } else if (!created.stream().allMatch(ContainerView::isSidecar)) {
+            time = time.plus(INIT_TIMEOUT);
+        }
+        return crashes() < RolloutEvidence.CRASHES ? time : Duration.ZERO;
+    }
+
+    /** For each image without a digest, a name for the content that runs. A loaded image has only the runtime's ID. */
+    Map<String, String> images() {
+        Map<String, String> images = new TreeMap<>();
+        for (ContainerView container : createdContainers()) {
+            String id = status().containerStatus(container.name()).imageID();
+            int digest = id.contains("/import-") ? -1 : id.indexOf('@');
+            images.put(container.image(), digest < 0 ? id : container.image() + id.substring(digest));
+        }
+        images.keySet().removeIf(name -> name.contains("@"));
+        return images;
+    }
+
+    private List<ContainerView> createdContainers() {
+        return object.asPod().spec().allContainers().stream()
+                .filter(each -> !status().containerStatus(each.name()).imageID().isEmpty())
+                .toList();
     }
 
     /** Whether it waits for a node or an image, and so has not read any ConfigMap or Secret. */
@@ -109,7 +167,7 @@ public record GuardPod(StoredObject object, String template, boolean excused) {
         return container.restartCount() + (down ? 1 : 0);
     }
 
-    private PodStatusView status() {
+    PodStatusView status() {
         return object.asPod().status();
     }
 }

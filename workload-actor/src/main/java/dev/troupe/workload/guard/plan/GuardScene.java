@@ -1,63 +1,105 @@
 package dev.troupe.workload.guard.plan;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Resources;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.quota.Quota;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.workload.plan.Templates;
 import dev.troupe.workload.revision.plan.Revision;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A workload with its pods, at one moment.
  *
- * @param neighbourLost since when a node with pods of the namespace is away, or back; the latest such time
+ * @param pods those that have not finished
+ * @param failed those that have lately {@linkplain GuardPod#failedByItself failed by themselves}, in this order
+ * @param needsMore whether the present template may lack room where the old one has it
+ * @param quotaFull whether a quota has no room for one more pod
  */
-public record GuardScene(GuardedWorkload workload, List<GuardPod> pods, Optional<Instant> neighbourLost) {
+public record GuardScene(
+        GuardedWorkload workload, List<GuardPod> pods, List<GuardPod> failed, boolean needsMore, boolean quotaFull) {
     /** How long the pods of a node that has come back may take to recover. */
     private static final Duration RECOVERY = Duration.ofSeconds(30);
 
     private static final String REVISION_LABEL = "controller-revision-hash";
 
-    public static GuardScene read(ChangeFeed feed, GuardedWorkload workload, Instant now) {
-        FeedFilter pods =
-                FeedFilter.of(Resources.PODS).inNamespace(workload.key().namespace());
-        Map<String, NodeView> troubled = new HashMap<>();
-        Set<String> well = new HashSet<>();
-        for (StoredObject node : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
-            if (isWell(node.asNode(), now)) {
-                well.add(node.key().name());
-            } else {
-                troubled.put(node.key().name(), node.asNode());
-            }
+    /** @param old the hash of the template to which an undo returns */
+    public static GuardScene read(
+            ChangeFeed feed, GuardedWorkload workload, String old, List<StoredObject> failed, Instant now) {
+        String namespace = workload.key().namespace();
+        boolean deployment = workload.key().resource().equals(Resources.DEPLOYMENTS);
+        List<StoredObject> versions =
+                owned(feed, deployment ? Resources.REPLICA_SETS : Resources.CONTROLLER_REVISIONS, workload.object());
+        List<NodeView> nodes = feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(StoredObject::asNode)
+                .toList();
+        Set<String> well = nodes.stream()
+                .filter(node -> isWell(node, now))
+                .map(node -> node.metadata().name())
+                .collect(Collectors.toSet());
+        Map<String, String> hashes = new HashMap<>();
+        boolean needsMore = !old.equals(workload.templateHash());
+        for (StoredObject version : versions) {
+            ObjectNode template = deployment
+                    ? new GuardedWorkload(version).template()
+                    : Revision.of(version).template();
+            String hash = Templates.hash(template, 0);
+            // The pods of a StatefulSet have the revision's name as their label.
+            String label = version.header()
+                    .labels()
+                    .getOrDefault(REVISION_LABEL, version.key().name());
+            hashes.put(deployment ? version.header().uid() : label, hash);
+            needsMore &= !hash.equals(old) || workload.needsMoreThan(template);
         }
-        List<GuardPod> own = new ArrayList<>();
-        templates(feed, workload, pods, (pod, template) -> {
+        Function<ObjectHeader, String> hashOf = pod -> hashes.getOrDefault(
+                deployment ? pod.controllerUid() : pod.labels().get(REVISION_LABEL), "");
+        List<StoredObject> owners = deployment ? versions : List.of(workload.object());
+        List<StoredObject> pods = owners.stream()
+                .flatMap(owner -> owned(feed, Resources.PODS, owner).stream())
+                .filter(pod -> !PodPhases.finished(pod))
+                .toList();
+        // The pods of StatefulSets and DaemonSets are often tied to one node, which may be the lost one.
+        boolean roomCounts = needsMore
+                && (deployment ? !well.isEmpty() : well.size() == nodes.size())
+                && pods.stream()
+                        .noneMatch(pod -> pod.header().nodeName().isEmpty() && old.equals(hashOf.apply(pod.header())));
+        Function<StoredObject, GuardPod> judged = pod -> {
             String node = pod.header().nodeName();
-            if (!PodPhases.finished(pod)) {
-                own.add(new GuardPod(pod, template, node.isEmpty() ? !troubled.isEmpty() : !well.contains(node)));
-            }
-        });
-        Optional<Instant> lost = troubled.entrySet().stream()
-                .filter(node -> !feed.list(pods.onNode(node.getKey())).objects().isEmpty())
-                .map(node -> node.getValue().status().condition("Ready").lastTransitionTime())
-                .filter(Objects::nonNull)
-                .max(Comparator.naturalOrder());
-        return new GuardScene(workload, own, lost);
+            return new GuardPod(pod, hashOf.apply(pod.header()), node.isEmpty() ? !roomCounts : !well.contains(node));
+        };
+        var usage = GuardedWorkload.usage(
+                pods.isEmpty() ? workload.template() : pods.getFirst().view());
+        FeedFilter quotas = FeedFilter.of(Resources.RESOURCE_QUOTAS).inNamespace(namespace);
+        boolean full = feed.list(quotas).objects().stream().anyMatch(quota -> exceeds(usage, quota));
+        return new GuardScene(
+                workload,
+                pods.stream().map(judged).toList(),
+                failed.stream().map(judged).toList(),
+                needsMore,
+                full);
+    }
+
+    private static boolean exceeds(Map<String, Quantity> usage, StoredObject quota) {
+        var used = quota.view().at("/status/used");
+        return Quota.of(quota.view()).hard().entrySet().stream()
+                .anyMatch(hard -> usage.get(hard.getKey()) instanceof Quantity more
+                        && more.add(Quantity.parse(used.path(hard.getKey()).asText("0")))
+                                        .compareTo(hard.getValue())
+                                > 0);
     }
 
     private static boolean isWell(NodeView node, Instant now) {
@@ -68,34 +110,8 @@ public record GuardScene(GuardedWorkload workload, List<GuardPod> pods, Optional
                         .noneMatch(type -> node.status().condition(type).isTrue());
     }
 
-    /** Finds each pod of the workload, and the hash of its template. */
-    private static void templates(
-            ChangeFeed feed, GuardedWorkload workload, FeedFilter pods, BiConsumer<StoredObject, String> each) {
-        String namespace = workload.key().namespace();
-        if (workload.key().resource().equals(Resources.DEPLOYMENTS)) {
-            for (StoredObject set :
-                    owned(feed, FeedFilter.of(Resources.REPLICA_SETS).inNamespace(namespace), workload.object())) {
-                List<StoredObject> own = owned(feed, pods, set);
-                String hash = own.isEmpty() ? "" : new GuardedWorkload(set).templateHash();
-                own.forEach(pod -> each.accept(pod, hash));
-            }
-            return;
-        }
-        Map<String, String> hashes = new HashMap<>();
-        for (StoredObject object :
-                owned(feed, FeedFilter.of(Resources.CONTROLLER_REVISIONS).inNamespace(namespace), workload.object())) {
-            Revision revision = Revision.of(object);
-            // The pods of a StatefulSet have the revision's name as their label.
-            hashes.put(
-                    revision.labels().getOrDefault(REVISION_LABEL, revision.name()),
-                    Templates.hash(revision.template(), 0));
-        }
-        owned(feed, pods, workload.object())
-                .forEach(pod -> each.accept(
-                        pod, hashes.getOrDefault(pod.header().labels().get(REVISION_LABEL), "")));
-    }
-
-    private static List<StoredObject> owned(ChangeFeed feed, FeedFilter kind, StoredObject owner) {
+    private static List<StoredObject> owned(ChangeFeed feed, String resource, StoredObject owner) {
+        FeedFilter kind = FeedFilter.of(resource).inNamespace(owner.key().namespace());
         return feed.list(kind.ofControllerOrNone(owner.header().uid())
                         .matching(object -> !object.header().controllerUid().isEmpty()))
                 .objects();
@@ -107,8 +123,48 @@ public record GuardScene(GuardedWorkload workload, List<GuardPod> pods, Optional
                 .filter(pod -> pod.template().equals(template) && pod.counts())
                 .toList();
         long troubled =
-                old.stream().filter(pod -> pod.wasInTrouble(within, now)).count();
+                old.stream().filter(pod -> pod.wasInTrouble(within, now)).count()
+                        + failedSince(template, now.minus(within)).size();
         return troubled > 0 && troubled * 2 >= old.size();
+    }
+
+    List<GuardPod> failedSince(String template, Instant created) {
+        return failed.stream()
+                .filter(pod ->
+                        pod.template().equals(template) && !pod.createdAt().isBefore(created))
+                .toList();
+    }
+
+    List<GuardPod> unready() {
+        return pods.stream().filter(pod -> pod.counts() && !pod.isReady()).toList();
+    }
+
+    /** Whether the undone template has no pods left, and the others have been ready for a time; after a crash, for a window. */
+    boolean hasRecovered(GuardNotes.Undoing undo, Duration time, Duration window, Instant now) {
+        String bad = undo.watched().changesTemplateOf(undo.good())
+                ? undo.watched().change().template()
+                : null;
+        List<GuardPod> left = pods.stream().filter(pod -> !pod.excused()).toList();
+        return !left.isEmpty()
+                && (quotaFull || pods.size() >= workload.wanted())
+                && left.stream()
+                        .allMatch(pod ->
+                                !pod.template().equals(bad) && pod.isReadyFor(pod.crashes() > 0 ? window : time, now));
+    }
+
+    /** Whether a rollout that began then has had no pod stopping or starting for longer than the timeout. */
+    boolean isStalled(Instant began, Duration timeout, Instant now) {
+        Instant limit = now.minus(timeout).minus(workload.minReady());
+        boolean replacesFailedPods =
+                !failedSince(workload.templateHash(), began).isEmpty();
+        return began.isBefore(limit)
+                && workload.wanted() > 0
+                && (replacesFailedPods
+                        || pods.stream()
+                                .noneMatch(pod -> pod.isStopping(now)
+                                        || pod.createdAt()
+                                                .plus(pod.startAllowance())
+                                                .isAfter(limit)));
     }
 
     /** Whether any pod of a template stays. */

@@ -3,10 +3,14 @@ package dev.troupe.workload.guard.plan;
 import dev.troupe.api.Timestamps;
 import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
 import dev.troupe.workload.guard.plan.GuardNotes.Hold;
+import dev.troupe.workload.guard.plan.GuardNotes.Idle;
+import dev.troupe.workload.guard.plan.GuardNotes.Recovering;
 import dev.troupe.workload.guard.plan.GuardNotes.Report;
 import dev.troupe.workload.guard.plan.GuardNotes.Sentence;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import dev.troupe.workload.guard.plan.GuardNotes.Undoing;
 import dev.troupe.workload.guard.plan.GuardNotes.Watched;
+import dev.troupe.workload.guard.plan.GuardNotes.Watching;
 import dev.troupe.workload.plan.GuardedTemplate;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,15 +28,17 @@ import org.jspecify.annotations.Nullable;
  * The transitions of a guard.
  *
  * <pre>
- * at rest ── a change ──▶ watched ── calm, or no verdict in time ──▶ at rest, with the change
- *                          │   ▲ a further change
- *                 evidence ▼   │
- *                        sentenced ── written or refused ──▶ at rest
+ * Idle, Recovering ── a change ──▶ Watching ── passed, or no verdict in time ──▶ Idle
+ * Watching ── failed ──▶ Undoing ── written ──▶ Recovering ── old pods have run for a window ──▶ Idle
+ * Undoing ── refused ──▶ Idle      Undoing ── overtaken ──▶ Watching      Recovering ── a tag has moved ──▶ Undoing
  * </pre>
  */
 public final class GuardSteps {
     /** An edit of a ConfigMap or Secret that follows a new template within this time belongs to the same change. */
     static final Duration TOGETHER = Duration.ofSeconds(10);
+
+    /** A pod without probes is ready until it crashes, so it must stay so for this time. */
+    private static final Duration STABLE = Duration.ofSeconds(15);
 
     private static final int REMEMBERED = 20;
 
@@ -50,7 +56,7 @@ public final class GuardSteps {
         Report report = valid
                 ? report(GuardPhase.ARMED, "The next change will be watched.", now)
                 : report(GuardPhase.INVALID, setting.complaint(), now);
-        return new Guarding(good, null, null, report, null, before == null ? List.of() : before.undone());
+        return new Idle(good, report, null, before == null ? List.of() : before.undone());
     }
 
     /**
@@ -59,15 +65,16 @@ public final class GuardSteps {
      * @param sick whether the pods of a template, by its hash, are in trouble
      */
     public static Guarding notice(Guarding guard, Setup present, Predicate<String> sick, Instant now) {
-        Watched watched = guard.watched();
-        if (present.equals(watched == null ? guard.good() : watched.seen())) {
+        if (!(guard instanceof Watching watching)) {
+            return present.equals(guard.good()) ? guard : begin(guard, guard.good(), present, sick, now);
+        }
+        Watched watched = watching.watched();
+        if (present.equals(watched.seen())) {
             return guard;
         }
-        if (watched == null) {
-            return begin(guard, guard.good(), present, sick, now);
-        }
         if (present.equals(guard.good())) {
-            return guard.atRest(present, report(GuardPhase.ARMED, "The last change was taken back.", now));
+            return new Idle(
+                    present, report(GuardPhase.ARMED, "The last change was taken back.", now), null, guard.undone());
         }
         boolean sameTemplate = present.template().equals(watched.seen().template());
         boolean ownRestart = present.declared().equals(watched.change().declared())
@@ -76,9 +83,10 @@ public final class GuardSteps {
             return begin(guard, watched.change(), present, sick, now);
         }
         Duration age = Duration.ofMillis(Math.abs(now.toEpochMilli() - watched.since()));
-        if (sameTemplate && guard.watchesTemplate() && (watched.sound() || age.compareTo(TOGETHER) > 0)) {
+        if (sameTemplate && watchesTemplate(guard) && (watched.sound() || age.compareTo(TOGETHER) > 0)) {
             boolean first = watched.seen().equals(watched.change());
-            return guard.with(watched.with(watched.change(), present, first ? now.toEpochMilli() : watched.edited()));
+            return watching.with(
+                    watched.with(watched.change(), present, first ? now.toEpochMilli() : watched.edited()));
         }
         long since = sameTemplate ? watched.since() : now.toEpochMilli();
         return watch(
@@ -89,19 +97,13 @@ public final class GuardSteps {
 
     /** Accepts later edits that are a window old, so that a long watch does not make them a part of the next change. */
     public static Guarding settle(Guarding guard, Duration window, Instant now) {
-        Watched watched = guard.watched();
-        if (watched == null
+        if (!(guard instanceof Watching(Setup good, Watched watched, Report report, var undone))
                 || watched.seen().equals(watched.change())
                 || Math.abs(now.toEpochMilli() - watched.edited()) < window.toMillis()) {
             return guard;
         }
-        return new Guarding(
-                guard.good().withEdits(watched.change(), watched.seen()),
-                watched.with(watched.seen(), watched.seen(), 0),
-                null,
-                guard.report(),
-                null,
-                guard.undone());
+        Setup seen = watched.seen();
+        return new Watching(good.withEdits(watched.change(), seen), watched.with(seen, seen, 0), report, undone);
     }
 
     private static Guarding begin(Guarding guard, Setup good, Setup present, Predicate<String> sick, Instant now) {
@@ -122,12 +124,18 @@ public final class GuardSteps {
                         "The " + change + " was undone before and has been applied again. It is not undone twice.",
                         watched.since())
                 : new Report(GuardPhase.WATCHING, "The " + change + " is being watched.", watched.since());
-        return new Guarding(good, watched, null, report, null, guard.undone());
+        return new Watching(good, watched, report, guard.undone());
     }
 
     /** @param revision of the state that the finding is about */
     public static Guarding judge(
-            Guarding guard, Watched watched, GuardFinding finding, long revision, Supplier<Hold> hold, Instant now) {
+            Watching guard,
+            GuardFinding finding,
+            Map<String, String> pins,
+            long revision,
+            Supplier<Hold> hold,
+            Instant now) {
+        Watched watched = guard.watched();
         boolean again = guard.report().phase() == GuardPhase.REAPPLIED;
         String change = "The " + text(guard.good(), watched);
         return switch (finding) {
@@ -141,58 +149,85 @@ public final class GuardSteps {
                         sound,
                         oldErrorPercent));
             case GuardFinding.Passed(boolean tried) ->
-                guard.atRest(
-                        watched.seen(),
-                        report(
-                                GuardPhase.PASSED,
-                                change + (tried ? " has caused no trouble." : " stays. No pod has started with it."),
-                                now));
+                tried
+                        ? accept(guard, GuardPhase.PASSED, change + " has caused no trouble.", now)
+                        : accept(guard, GuardPhase.ARMED, change + " stays. No pod has started with it.", now);
             case GuardFinding.Unclear(String why) ->
-                guard.atRest(
-                        watched.seen(),
-                        again ? guard.report() : report(GuardPhase.INCONCLUSIVE, change + " stays: " + why + '.', now));
-            case GuardFinding.Failed failed
-            when again -> {
-                String message =
-                        change + " was undone before and is not undone twice, although " + failed.evidence() + '.';
-                yield new Guarding(
-                        watched.seen(),
-                        null,
-                        null,
-                        report(GuardPhase.REAPPLIED, message, now),
-                        hold.get(),
-                        guard.undone());
+                again
+                        ? new Idle(watched.seen(), guard.report(), null, guard.undone())
+                        : accept(guard, GuardPhase.INCONCLUSIVE, change + " stays: " + why + '.', now);
+            case GuardFinding.Failed(String evidence, Map<String, String> pods) -> {
+                if (again) {
+                    String message = change + " was undone before and is not undone twice, although " + evidence + '.';
+                    yield new Idle(
+                            watched.seen(), report(GuardPhase.REAPPLIED, message, now), hold.get(), guard.undone());
+                }
+                String excused = change + " stays: " + evidence + ", but the old pods were in trouble too.";
+                Sentence sentence = new Sentence(revision, evidence, pods);
+                yield watched.sick()
+                        ? accept(guard, GuardPhase.INCONCLUSIVE, excused, now)
+                        : new Undoing(guard.good(), watched, sentence, pins, guard.report(), guard.undone());
             }
-            case GuardFinding.Failed(String evidence, Map<String, String> pods) ->
-                watched.sick()
-                        ? judge(
-                                guard,
-                                watched,
-                                new GuardFinding.Unclear(evidence + ", but the old pods were in trouble too"),
-                                revision,
-                                hold,
-                                now)
-                        : guard.with(new Sentence(revision, evidence, pods));
         };
     }
 
-    /** @param good the setup that the undo has left */
-    public static Guarding undone(
-            Guarding guard, Watched watched, Sentence sentence, Setup good, Hold hold, Instant now) {
-        List<List<String>> undone = Stream.concat(
-                        Stream.of(watched.change().partsSince(guard.good())), guard.undone().stream())
-                .limit(REMEMBERED)
-                .toList();
-        String message = "The " + text(guard.good(), watched) + " was undone, because " + sentence.evidence() + '.';
-        return new Guarding(good, null, null, report(GuardPhase.UNDONE, message, now), hold, undone);
+    private static Guarding accept(Watching guard, GuardPhase phase, String message, Instant now) {
+        return new Idle(guard.watched().seen(), report(phase, message, now), null, guard.undone());
     }
 
-    public static Guarding refused(
-            Guarding guard, Watched watched, Sentence sentence, String why, Hold hold, Instant now) {
-        String message = "The " + text(guard.good(), watched) + " is bad, because " + sentence.evidence()
-                + ". It cannot be undone: " + why;
-        return new Guarding(
-                watched.seen(), null, null, report(GuardPhase.UNDO_FAILED, message, now), hold, guard.undone());
+    /** Somebody has given the workload yet another template. */
+    public static Guarding overtaken(Undoing guard) {
+        return new Watching(guard.good(), guard.watched(), guard.report(), guard.undone());
+    }
+
+    /** @param good the setup that the undo has left */
+    public static Guarding undone(Undoing guard, Setup good, Hold hold, Instant now) {
+        List<List<String>> undone = Stream.concat(
+                        Stream.of(guard.watched().change().partsSince(guard.good())), guard.undone().stream())
+                .limit(REMEMBERED)
+                .toList();
+        String message = text(guard, "is being undone") + ImagePins.text(guard.pins());
+        return new Recovering(good, guard, report(GuardPhase.UNDOING, message, now), hold, undone);
+    }
+
+    public static Guarding refused(Undoing guard, String why, Hold hold, Instant now) {
+        String message = text(guard, "is bad") + " It cannot be undone: " + why;
+        return new Idle(guard.watched().seen(), report(GuardPhase.UNDO_FAILED, message, now), hold, guard.undone());
+    }
+
+    /** Reports whether the old version runs. No report is final until it has run for a window. */
+    public static Guarding recover(
+            Recovering guard, GuardScene scene, Map<String, String> moved, Duration window, Instant now) {
+        Undoing undo = guard.undo();
+        Map<String, String> pins = new TreeMap<>(moved);
+        pins.putAll(undo.pins());
+        if (!pins.equals(undo.pins())) {
+            Sentence first = undo.sentence();
+            return undo.with(new Sentence(first.revision(), first.evidence(), GuardPod.uids(scene.unready())), pins);
+        }
+        Report report = guard.report();
+        if (scene.hasRecovered(undo, STABLE, window, now)) {
+            report = new Report(GuardPhase.UNDONE, text(undo, "was undone") + ImagePins.text(pins), report.at());
+        } else if (scene.isStalled(Instant.ofEpochMilli(report.at()), window.plus(STABLE), now)) {
+            String message = text(undo, "was reverted") + " But not all pods are ready with the old version.";
+            report = new Report(GuardPhase.UNDO_FAILED, message + ImagePins.text(pins), report.at());
+        }
+        return scene.hasRecovered(undo, window, window, now)
+                ? new Idle(guard.good(), report, guard.hold(), guard.undone())
+                : new Recovering(guard.good(), undo, report, guard.hold(), guard.undone());
+    }
+
+    /** Ends the {@link Hold}. */
+    public static Guarding release(Guarding guard) {
+        return switch (guard) {
+            case Idle _ -> new Idle(guard.good(), guard.report(), null, guard.undone());
+            case Recovering held -> new Recovering(held.good(), held.undo(), held.report(), null, held.undone());
+            case Watching _, Undoing _ -> guard;
+        };
+    }
+
+    public static boolean watchesTemplate(Guarding guard) {
+        return guard instanceof Watching watching && watching.watched().changesTemplateOf(guard.good());
     }
 
     /** What clients that wait for the rollout are to see. */
@@ -201,7 +236,12 @@ public final class GuardSteps {
             // Helm 3 ignores conditions, so it has to run into its timeout.
             return hold.release().isEmpty() ? GuardedTemplate.FAILED : GuardedTemplate.WAITING;
         }
-        return guard.watchesTemplate() ? GuardedTemplate.WAITING : GuardedTemplate.ACCEPTED;
+        return watchesTemplate(guard) ? GuardedTemplate.WAITING : GuardedTemplate.ACCEPTED;
+    }
+
+    private static String text(Undoing undo, String verdict) {
+        return "The " + text(undo.good(), undo.watched()) + ' ' + verdict + ", because "
+                + undo.sentence().evidence() + '.';
     }
 
     /** {@code change of the template and ConfigMap app at 2026-01-01T10:00:00Z}. */

@@ -5,15 +5,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.api.quota.DeviceUsage;
+import dev.troupe.api.quota.Usage;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodObjectReferences;
 import dev.troupe.workload.plan.Templates;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A Deployment, StatefulSet or DaemonSet as the guard sees it. */
 public record GuardedWorkload(StoredObject object) {
@@ -22,6 +28,10 @@ public record GuardedWorkload(StoredObject object) {
 
     /** The annotation of the pod template with which the guard restarts the pods. */
     public static final String RESTARTED_FOR = "troupe.dev/restarted-for";
+
+    /** The fields of a pod's spec, at any depth, that decide where it may run. */
+    private static final String PLACEMENT = "nodeSelector affinity tolerations topologySpreadConstraints schedulerName"
+            + " schedulingGates priorityClassName runtimeClassName resourceClaims hostNetwork hostPort claimName ephemeral";
 
     public ResourceKey key() {
         return object.key();
@@ -51,6 +61,20 @@ public record GuardedWorkload(StoredObject object) {
         return PodObjectReferences.of(Json.as(pod, Pod.class)).stream()
                 .filter(key -> ConfigContent.RESOURCES.contains(key.resource()))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether a node or a quota may have room for a pod of another template, but not for one of its own. */
+    boolean needsMoreThan(JsonNode other) {
+        Map<String, Quantity> before = usage(other);
+        return Stream.of(PLACEMENT.split(" "))
+                        .anyMatch(field -> !template().findValues(field).equals(other.findValues(field)))
+                || usage(template()).entrySet().stream()
+                        .anyMatch(
+                                own -> own.getValue().compareTo(before.getOrDefault(own.getKey(), Quantity.of(0))) > 0);
+    }
+
+    static Map<String, Quantity> usage(JsonNode pod) {
+        return Usage.of(Resources.PODS, pod, DeviceUsage.Related.NONE, Instant.EPOCH);
     }
 
     boolean isPaused() {

@@ -1,5 +1,6 @@
 package dev.troupe.workload.guard.plan;
 
+import dev.troupe.api.Conditions;
 import dev.troupe.api.GoDuration;
 import dev.troupe.protocol.metrics.RequestCounts;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
@@ -32,10 +33,7 @@ public final class RolloutEvidence {
     /** A watch without progress ends after this many windows. */
     private static final int PATIENCE = 3;
 
-    private static final int CRASHES = 3;
-
-    /** The pods of a lost node are replaced within this time. */
-    private static final Duration RECENT_LOSS = Duration.ofMinutes(5);
+    static final int CRASHES = 3;
 
     private Setup good;
     private Setup change;
@@ -51,6 +49,8 @@ public final class RolloutEvidence {
     private Duration calm = Duration.ZERO;
     private Duration withoutPods = Duration.ZERO;
     private Duration accused = Duration.ZERO;
+    private List<GuardPod> evicted = List.of();
+    private Instant forgivenUntil;
     private long mostReady;
     private boolean rolledOut;
     private String doubt = "the rollout did not finish";
@@ -84,6 +84,7 @@ public final class RolloutEvidence {
         this.seen = watched.seen();
         this.sinceMillis = watched.since();
         this.since = Instant.ofEpochMilli(watched.since()).truncatedTo(ChronoUnit.SECONDS);
+        this.forgivenUntil = since;
         this.requests = new RequestEvidence(watched.oldErrorPercent());
         this.rolledOut = !changesTemplate();
     }
@@ -95,6 +96,7 @@ public final class RolloutEvidence {
         }
         if (!watched.seen().equals(seen)) {
             tallies.values().forEach(tally -> tally.forgive(clock)); // the edit may be the cure
+            forgivenUntil = Objects.requireNonNullElse(lastLook, since);
         }
         good = nextGood;
         change = watched.change();
@@ -115,15 +117,20 @@ public final class RolloutEvidence {
         scene.pods().forEach(pod -> tally(pod, step, first));
         List<GuardPod> allOld = scene.pods().stream().filter(this::isOld).toList();
         List<GuardPod> old = allOld.stream().filter(GuardPod::counts).toList();
+        // After the rollout, a pod without a node shows only that the cluster is full.
         List<GuardPod> fresh = scene.pods().stream()
-                .filter(this::isNew)
-                .filter(GuardPod::counts)
+                .filter(pod -> isNew(pod) && pod.counts())
+                .filter(pod -> !rolledOut || !pod.object().header().nodeName().isEmpty())
                 .toList();
         requests.noteOld(allOld, recent, clock, now);
-        long oldInTrouble = old.stream().filter(pod -> isInTrouble(pod, window)).count();
+        long oldInTrouble = old.stream().filter(pod -> isInTrouble(pod, window)).count()
+                + scene.failedSince(good.template(), now.minus(window)).stream()
+                        .filter(this::isOld)
+                        .count();
         String excuse = excuse(scene, old.size(), oldInTrouble);
         if (!excuse.isEmpty()) {
             doubt = excuse;
+            forgivenUntil = now;
             fresh.forEach(pod -> of(pod).forgive(clock));
             // Failures that prove nothing against a change do not let it pass either.
             calm = requests.charge(fresh, _ -> clock, recent).isPresent() ? Duration.ZERO : calm;
@@ -131,26 +138,36 @@ public final class RolloutEvidence {
         advance(scene, fresh, now);
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
         withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
-        Optional<GuardFinding.Failed> charge = charge(fresh, window, recent);
+        Optional<GuardFinding.Failed> charge = charge(scene, fresh, window, recent);
         accused = charge.isPresent() && (!resumed || clock.compareTo(FIRST_CONTACT) > 0)
                 ? accused.plus(step)
                 : Duration.ZERO;
         if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
             return charge.get();
         }
-        boolean well = rolledOut && charge.isEmpty() && fresh.stream().allMatch(GuardPod::isReady);
         boolean observable = !fresh.isEmpty() || scene.pods().stream().noneMatch(this::isNew);
         calm = rolledOut && observable ? calm.plus(step) : calm;
-        if (well && calm.compareTo(window) >= 0) {
-            return new GuardFinding.Passed(!fresh.isEmpty());
+        return charge.isPresent()
+                ? new GuardFinding.Open(false, requests.oldErrorPercent())
+                : withoutCharge(fresh, window, scene.workload().minReady(), now);
+    }
+
+    private GuardFinding withoutCharge(List<GuardPod> fresh, Duration window, Duration minReady, Instant now) {
+        boolean lived = fresh.stream().anyMatch(pod -> pod.isReadyFor(window, now) && pod.isReadyFor(minReady, now));
+        boolean untried = fresh.isEmpty() && evicted.isEmpty() && mostReady == 0;
+        if (calm.compareTo(window) >= 0 && fresh.stream().allMatch(GuardPod::isReady) && (lived || untried)) {
+            return untried && changesTemplate()
+                    ? new GuardFinding.Unclear("no pod has started with it")
+                    : new GuardFinding.Passed(lived);
         }
-        Duration patience = window.multipliedBy(PATIENCE).plus(scene.workload().minReady());
-        if (charge.isEmpty() && clock.minus(progress).compareTo(patience) > 0) {
+        Duration overdue =
+                clock.minus(progress).minus(window.multipliedBy(PATIENCE)).minus(minReady);
+        if (overdue.isPositive() && fresh.stream().allMatch(pod -> overdue.compareTo(pod.startAllowance()) > 0)) {
             return new GuardFinding.Unclear(doubt);
         }
         boolean sound = changesTemplate()
                 && calm.compareTo(GuardSteps.TOGETHER) >= 0
-                && charge.isEmpty()
+                && evicted.isEmpty()
                 && fresh.stream().allMatch(pod -> of(pod).counted() == 0);
         return new GuardFinding.Open(sound, requests.oldErrorPercent());
     }
@@ -184,26 +201,25 @@ public final class RolloutEvidence {
         if (scene.workload().isPaused()) {
             return "the rollout was paused";
         }
-        if (oldInTrouble > 0 && oldInTrouble * 4 >= old) {
-            return "the old pods were in trouble too";
-        }
-        // Without old pods, nothing would show that the pods only miss a service of that node.
-        return old == 0
-                        && scene.neighbourLost()
-                                .filter(lost -> lost.plus(RECENT_LOSS).isAfter(since))
-                                .isPresent()
-                ? "a node was lost meanwhile"
-                : "";
+        return oldInTrouble > 0 && oldInTrouble * 4 >= old ? "the old pods were in trouble too" : "";
     }
 
     private void advance(GuardScene scene, List<GuardPod> fresh, Instant now) {
+        List<GuardPod> failed = scene.failedSince(change.template(), forgivenUntil);
+        calm = evicted.containsAll(failed) ? calm : Duration.ZERO;
+        evicted = failed;
         long ready = fresh.stream().filter(GuardPod::isReady).count();
         if (scene.workload().isPaused()
-                || (!rolledOut && (ready > mostReady || scene.pods().stream().anyMatch(pod -> pod.isStopping(now))))) {
+                || ready > mostReady
+                || (!rolledOut && scene.pods().stream().anyMatch(pod -> pod.isStopping(now)))) {
             progress = clock;
         }
         mostReady = Math.max(mostReady, ready);
-        if (!rolledOut && ready >= scene.workload().wanted()) {
+        // Pods for which there is no room would be missing with the old template too.
+        boolean replaced = ready > 0
+                && !scene.needsMore()
+                && scene.pods().stream().allMatch(pod -> pod.excused() || (isNew(pod) && pod.isReady()));
+        if (!rolledOut && (replaced || ready >= scene.workload().wanted())) {
             rolledOut = true;
             doubt = "only some of its pods were in trouble";
         }
@@ -211,14 +227,20 @@ public final class RolloutEvidence {
 
     /** Whether the controller should have created a new pod, as when a quota or a policy refuses it. */
     private boolean lacksPods(GuardScene scene) {
+        boolean refused = Conditions.isTrue(scene.workload().object().view(), "ReplicaFailure");
         return !rolledOut
+                && (scene.needsMore() || !scene.quotaFull())
                 && scene.workload().replacesPods()
-                && scene.pods().stream().allMatch(pod -> pod.counts() && !isNew(pod));
+                && scene.pods().stream().allMatch(pod -> (refused || pod.counts()) && !isNew(pod));
     }
 
     private Optional<GuardFinding.Failed> charge(
-            List<GuardPod> fresh, Duration window, Map<String, RequestCounts> recent) {
-        if (withoutPods.compareTo(window) >= 0) {
+            GuardScene scene, List<GuardPod> fresh, Duration window, Map<String, RequestCounts> recent) {
+        if (evicted.size() >= CRASHES && evicted.size() * 2 >= fresh.size()) {
+            String why = evicted.getLast().status().message().strip();
+            return failed(evicted.size() + " new pods were evicted or rejected (" + why + ')', fresh);
+        }
+        if (withoutPods.compareTo(window.plus(scene.workload().minReady())) >= 0) {
             return failed("no new pod was created within " + GoDuration.text(window), List.of());
         }
         List<GuardPod> crashing =
@@ -229,20 +251,20 @@ public final class RolloutEvidence {
                     share(crashing, fresh) + " crashed: " + crashing.getFirst().crashText(), crashing);
         }
         List<GuardPod> unready = fresh.stream()
-                .filter(pod -> !pod.isReady() && of(pod).unready.compareTo(window) >= 0)
+                .filter(pod -> !pod.isReady() && of(pod).unready.compareTo(window.plus(pod.startAllowance())) >= 0)
                 .toList();
         if (!unready.isEmpty() && unready.size() * 2 >= fresh.size()) {
+            GuardPod pod = unready.getFirst();
+            String time = GoDuration.text(window.plus(pod.startAllowance()));
             return failed(
-                    share(unready, fresh) + " did not become ready within " + GoDuration.text(window) + " ("
-                            + unready.getFirst().waitingText() + ')',
+                    share(unready, fresh) + " did not become ready within " + time + " (" + pod.waitingText() + ')',
                     unready);
         }
         return requests.charge(fresh, pod -> clock.minus(of(pod).from), recent);
     }
 
     static Optional<GuardFinding.Failed> failed(String evidence, List<GuardPod> pods) {
-        return Optional.of(new GuardFinding.Failed(
-                evidence, pods.stream().limit(100).collect(Collectors.toMap(GuardPod::name, GuardPod::uid))));
+        return Optional.of(new GuardFinding.Failed(evidence, GuardPod.uids(pods)));
     }
 
     private static String share(List<GuardPod> some, List<GuardPod> all) {
