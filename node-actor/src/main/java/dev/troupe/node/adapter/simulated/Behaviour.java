@@ -36,6 +36,11 @@ public interface Behaviour {
         return true;
     }
 
+    /** The content that a name stands for now. */
+    default String imageId(String image) {
+        return image;
+    }
+
     /** The size of an image on disk. */
     default long imageBytes(String image) {
         return 1;

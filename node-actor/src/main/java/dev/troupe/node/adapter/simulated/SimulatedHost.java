@@ -256,7 +256,7 @@ final class SimulatedHost {
                 throw new RuntimeFailure(
                         Kind.UNAVAILABLE, "failed to resolve reference \"" + image + "\": i/o timeout");
         }
-        return image;
+        return behaviour.imageId(image);
     }
 
     synchronized void removeImage(String image) {
@@ -271,8 +271,9 @@ final class SimulatedHost {
     }
 
     private ImageFacts facts(String image) {
+        String id = behaviour.imageId(image);
         return new ImageFacts(
-                image, List.of(ImageName.full(image)), List.of(), behaviour.imageBytes(image), 0L, "", false);
+                id, List.of(ImageName.full(image)), List.of(), behaviour.imageBytes(image), 0L, "", false);
     }
 
     private void tell(RuntimeEvent event) {

@@ -60,11 +60,11 @@ final class RolloutInvariants {
                     Base64.getDecoder().decode(Json.text(row.object().view().path("data"), "notes")));
             GuardNotes.Guarding guard = Json.as(notes, GuardNotes.class).guarding();
             world.trace(() -> "the guard notes " + guard);
-            if (guard != null && guard.sentence() instanceof GuardNotes.Sentence sentence) {
-                sentenced(sentence);
+            if (guard instanceof GuardNotes.Undoing undoing) {
+                sentenced(undoing.sentence());
             } else if (guard != null && guard.report().phase() == GuardPhase.REAPPLIED) {
                 world.reached(RolloutPath.AN_UNDONE_CHANGE_IS_APPLIED_AGAIN);
-            } else if (guard != null && guard.report().phase() == GuardPhase.UNDO_FAILED) {
+            } else if (guard instanceof GuardNotes.Idle && guard.report().phase() == GuardPhase.UNDO_FAILED) {
                 world.violated("an undo succeeds", guard.report().message());
             }
         }

@@ -62,7 +62,7 @@ final class RolloutTool {
         RandomGenerator random = world.random(STREAM);
         version++;
         int flaw = bad ? random.nextInt(4) : -1;
-        String image = flaw == 0 ? "crash:" : flaw == 1 ? "errors:" : "server:";
+        String image = flaw == 0 ? world.oneOf(List.of("crash:", "hog:"), "flaws") : flaw == 1 ? "errors:" : "server:";
         last = new Manifest(
                 flaw < 2 || random.nextBoolean() ? image + version : good.image(),
                 flaw == 2 ? "bad-" + version : random.nextBoolean() ? "good-" + version : good.value(),
@@ -78,6 +78,9 @@ final class RolloutTool {
         ObjectNode patch = Json.object();
         ArrayNode containers = workload.at("/spec/template/spec/containers").deepCopy();
         ((ObjectNode) containers.get(0)).put("image", last.image());
+        if (last.image().startsWith("hog")) {
+            containers.withObject("/0/resources/limits").put("ephemeral-storage", "1Mi");
+        }
         patch.putObject("spec").putObject("template").putObject("spec").set("containers", containers);
         users.patch(key, patch.toString());
     }

@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ final class WorkerMachine implements Behaviour {
     private final Link link;
     private final AgentVolumes volumes = new AgentVolumes();
     private final SimulatedRuntime runtime;
+    private final Map<String, String> tags = new HashMap<>();
     private Agent agent;
     private Duration leaseEnd = Duration.ZERO;
     private Duration slowestStep = USUAL_STEP;
@@ -182,8 +185,25 @@ final class WorkerMachine implements Behaviour {
 
     @Override
     public Duration terminationDelay(ContainerConfig container) {
-        invariants.stopping(this, container.labels());
+        if (!container.imageRef().contains("hog")) { // the agent has to evict that one
+            invariants.stopping(this, container.labels());
+        }
         return world.upTo(Duration.ofSeconds(8), "stop/" + container.labels().get(Labels.POD_UID));
+    }
+
+    void tag(String image, String id) {
+        tags.put(image, id);
+    }
+
+    @Override
+    public String imageId(String image) {
+        return tags.getOrDefault(image, image);
+    }
+
+    /** The image {@code hog} writes a gibibyte. */
+    @Override
+    public Usage usage(ContainerConfig container) {
+        return container.imageRef().contains("hog") ? new Usage(0, 0, 1L << 30) : Behaviour.super.usage(container);
     }
 
     /** The image {@code task} ends, and sometimes fails. {@code crash} fails after a while, and any image with a bad variable at once. */

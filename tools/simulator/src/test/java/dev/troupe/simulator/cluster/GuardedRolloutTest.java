@@ -214,6 +214,7 @@ class GuardedRolloutTest extends GuardedWeb {
         pass(120);
 
         assertThat(message()).endsWith("stays. No pod has started with it.");
+        assertThat(reason()).isEqualTo("Armed");
     }
 
     @ParameterizedTest
@@ -245,7 +246,7 @@ class GuardedRolloutTest extends GuardedWeb {
     }
 
     @Test
-    void aChangeThatFailsWhileANodeIsAwayIsJudgedAfterItsReturn() {
+    void aChangeThatFailsWhileANodeIsAwayIsUndoneWithoutIt() {
         deploy(GUARD, "server:1");
         setImage("errors:2");
         pass(8);
@@ -254,10 +255,6 @@ class GuardedRolloutTest extends GuardedWeb {
                 .findFirst()
                 .orElseThrow();
         lost.connect(false);
-        pass(90);
-        assertThat(reason()).isEqualTo("Watching");
-
-        lost.connect(true);
         pass(90);
         assertThat(reason()).isEqualTo("Undone");
     }
