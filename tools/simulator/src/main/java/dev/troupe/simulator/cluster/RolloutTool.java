@@ -79,7 +79,7 @@ final class RolloutTool {
         ArrayNode containers = workload.at("/spec/template/spec/containers").deepCopy();
         ((ObjectNode) containers.get(0)).put("image", last.image());
         if (last.image().startsWith("hog")) {
-            containers.withObject("/0/resources/limits").put("ephemeral-storage", "1Mi");
+            containers.get(0).withObject("/resources/limits").put("ephemeral-storage", "1Mi");
         }
         patch.putObject("spec").putObject("template").putObject("spec").set("containers", containers);
         users.patch(key, patch.toString());
