@@ -2,6 +2,7 @@ package dev.troupe.client.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.host.terminal.TerminalText;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -48,7 +49,7 @@ public final class WhyText {
         }
         for (JsonNode tail : response.path("logs")) {
             text.paragraph("The last lines of container " + Json.text(tail, "container") + ':');
-            tail.path("lines").forEach(line -> text.add("  | " + line.asText()));
+            tail.path("lines").forEach(line -> text.add("  | " + TerminalText.withoutSequences(line.asText())));
         }
         if (response.has("logsNote")) {
             text.paragraph(Json.text(response, "logsNote"));

@@ -3,6 +3,7 @@ package dev.troupe.workload.guard;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.gitops.Manager;
 import dev.troupe.protocol.gitops.Managers;
@@ -24,7 +25,7 @@ record GuardPause(Controller.Context context, GuardPorts ports) {
         ResourceKey namespace =
                 ResourceKey.clusterScoped(Resources.NAMESPACES, workload.key().namespace());
         return Stream.concat(Stream.of(workload), context.feed().find(namespace).stream())
-                .map(object -> object.metadata().annotation(ANNOTATION))
+                .map(object -> TroupeAnnotations.value(object.metadata(), ANNOTATION))
                 .filter(value -> !value.isEmpty())
                 .limit(1)
                 .anyMatch("true"::equals);

@@ -21,17 +21,18 @@ import dev.troupe.workload.guard.plan.GuardNotes.Guarding;
 import dev.troupe.workload.guard.plan.GuardNotes.Hold;
 import dev.troupe.workload.guard.plan.GuardNotes.Sentence;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import dev.troupe.workload.guard.plan.GuardNotes.Undoing;
 import dev.troupe.workload.guard.plan.GuardNotes.Watched;
 import dev.troupe.workload.guard.plan.GuardReversal;
 import dev.troupe.workload.guard.plan.GuardReversal.Write;
 import dev.troupe.workload.guard.plan.GuardSetting;
 import dev.troupe.workload.guard.plan.GuardSteps;
 import dev.troupe.workload.guard.plan.GuardedWorkload;
+import dev.troupe.workload.guard.plan.ImagePins;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,7 +53,7 @@ final class GuardUndo {
     private final Controller.Context context;
     private final GuardPorts ports;
     private final GuardedWorkload workload;
-    private final Guarding guard;
+    private final Undoing guard;
     private final Watched watched;
     private final Sentence sentence;
     private final @Nullable UserInfo author;
@@ -69,14 +70,14 @@ final class GuardUndo {
             Controller.Context context,
             GuardPorts ports,
             GuardedWorkload workload,
-            Guarding guard,
+            Undoing guard,
             @Nullable UserInfo author) {
         this.context = context;
         this.ports = ports;
         this.workload = workload;
         this.guard = guard;
-        this.watched = Objects.requireNonNull(guard.watched());
-        this.sentence = Objects.requireNonNull(guard.sentence());
+        this.watched = guard.watched();
+        this.sentence = guard.sentence();
         this.author = author;
     }
 
@@ -85,7 +86,7 @@ final class GuardUndo {
         Hold hold = RolloutHolds.begin(context.feed(), workload);
         return ports.lookUp(rows -> plan(new GuardHistory(rows)))
                 .thenCompose(plan -> plan.overtaken()
-                        ? CompletableFuture.completedFuture(guard.with((Sentence) null))
+                        ? CompletableFuture.completedFuture(GuardSteps.overtaken(guard))
                         : each(
                                         plan.writes(),
                                         write -> context.objects()
@@ -93,7 +94,7 @@ final class GuardUndo {
                                 .thenCompose(_ -> each(synced, this::pause))
                                 .thenCompose(_ -> each(plan.writes(), this::write))
                                 .thenCompose(_ -> each(podsToReplace(), this::delete))
-                                .thenApply(_ -> GuardSteps.undone(guard, watched, remarked(), result(), hold, now())))
+                                .thenApply(_ -> GuardSteps.undone(remarked(), result(), hold, now())))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Failures.cause(failure);
                     boolean lasting = last
@@ -101,7 +102,7 @@ final class GuardUndo {
                             || (cause instanceof ApiException refusal && FINAL.contains(refusal.code()));
                     return lasting
                             ? CompletableFuture.completedFuture(
-                                    GuardSteps.refused(guard, watched, remarked(), Failures.text(cause), hold, now()))
+                                    GuardSteps.refused(remarked(), Failures.text(cause), hold, now()))
                             : CompletableFuture.failedFuture(cause);
                 });
     }
@@ -109,7 +110,8 @@ final class GuardUndo {
     private GuardReversal.Writes plan(GuardHistory history) {
         GuardReversal reversal =
                 new GuardReversal(history, workload.key(), guard.good(), watched.change(), sentence.revision());
-        GuardReversal.Writes plan = reversal.plan(this::isWithheld);
+        GuardReversal.Writes plan = ImagePins.apply(
+                reversal.plan(replaced -> isWithheld(replaced, history)), history, workload.key(), guard);
         for (Write write : plan.writes()) {
             require("get", write.key());
             require(write.creates() ? "create" : "patch", write.key());
@@ -133,14 +135,24 @@ final class GuardUndo {
                 .thenAccept(remarks::add);
     }
 
-    private Sentence remarked() {
-        return new Sentence(sentence.revision(), sentence.evidence() + String.join("", remarks), sentence.pods());
+    /** A second attempt, for a moved tag, makes the same remarks. */
+    private Undoing remarked() {
+        remarks.removeIf(sentence.evidence()::contains);
+        return guard.with(
+                new Sentence(sentence.revision(), sentence.evidence() + String.join("", remarks), sentence.pods()),
+                guard.pins());
     }
 
-    /** As in the history, only administrators get the former content of a Secret. */
-    private boolean isWithheld(ResourceKey secret) {
-        require("get", secret);
-        return !ports.allows(author(), "*", ResourceKey.clusterScoped("*.*", "*"));
+    /** Only administrators may ask for content of a Secret that is gone already. The annotation usually asks before that. */
+    private boolean isWithheld(JournalEntry replacement, GuardHistory history) {
+        require("get", replacement.key());
+        ResourceKey annotated = GuardSetting.valueOf(workload.object()).isEmpty()
+                ? ResourceKey.clusterScoped(Resources.NAMESPACES, workload.key().namespace())
+                : workload.key();
+        return !ports.allows(author(), "*", ResourceKey.clusterScoped("*.*", "*"))
+                && history.back(annotated)
+                        .takeWhile(row -> !GuardSetting.valueOf(row.object()).isEmpty())
+                        .noneMatch(row -> row.revision() < replacement.revision());
     }
 
     private void require(String verb, ResourceKey key) {
@@ -200,7 +212,8 @@ final class GuardUndo {
 
     /** The failing pods that the workload's controller would leave. A StatefulSet waits for one that has stopped being ready. */
     private List<ResourceKey> podsToReplace() {
-        boolean rolls = guard.watchesTemplate() && workload.replacesPods();
+        boolean rolls =
+                (watched.changesTemplateOf(guard.good()) || !guard.pins().isEmpty()) && workload.replacesPods();
         Predicate<ResourceKey> blocks = pod -> workload.key().resource().equals(Resources.STATEFUL_SETS)
                 && context.feed()
                         .find(pod)

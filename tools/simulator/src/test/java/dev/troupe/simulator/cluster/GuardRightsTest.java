@@ -38,11 +38,25 @@ class GuardRightsTest extends GuardedWeb {
     }
 
     @Test
-    void onlyAnAdministratorGetsASecretBack() {
+    void aTenantWhoAskedBeforeTheChangeGetsASecretBack() {
         deploy(RESTART, "server:1");
         asBob("{\"metadata\":{\"annotations\":{" + GUARD + "}}}");
         patch(SECRET, "{\"stringData\":{\"P\":\"bad-2\"}}");
         pass(120);
+        assertThat(reason()).isEqualTo("Undone");
+    }
+
+    @Test
+    void aTenantWhoAsksAfterTheChangeGetsNoSecretBack() {
+        patch(
+                ResourceKey.clusterScoped(Resources.NAMESPACES, "default"),
+                "{\"metadata\":{\"annotations\":{" + GUARD + "}}}");
+        deploy(RESTART, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"bad-2\"}}");
+        pass(2);
+        asBob("{\"metadata\":{\"annotations\":{" + GUARD + "}}}");
+        pass(120);
+
         assertThat(reason()).isEqualTo("UndoFailed");
         assertThat(message()).contains("Secret app has changed, and only administrators");
     }

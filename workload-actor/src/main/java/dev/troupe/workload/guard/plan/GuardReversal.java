@@ -62,13 +62,11 @@ public final class GuardReversal {
         this.judged = judged;
     }
 
-    /** @throws Impossible if the history lacks a version, or nothing can be put back */
-    public Writes plan() {
-        return plan(_ -> false);
-    }
-
-    /** @param withheld whether the user may not read the former content of a Secret */
-    public Writes plan(Predicate<ResourceKey> withheld) {
+    /**
+     * @param withheld whether the user may not have the content of a Secret that this row has replaced
+     * @throws Impossible if the history lacks a version, or nothing can be put back
+     */
+    public Writes plan(Predicate<JournalEntry> withheld) {
         List<String> later = valuesSinceVerdict(workload, GuardReversal::template).stream()
                 .dropWhile(change.template()::equals)
                 .toList();
@@ -102,7 +100,7 @@ public final class GuardReversal {
         return new Writes(writes, false);
     }
 
-    private Optional<Write> config(String name, String goodDigest, Predicate<ResourceKey> withheld) {
+    private Optional<Write> config(String name, String goodDigest, Predicate<JournalEntry> withheld) {
         ResourceKey key = ConfigContent.key(workload.namespace(), name);
         JournalEntry present = newest(key);
         String changed = change.configs().get(name); // null if the new template does not use it
@@ -127,7 +125,10 @@ public final class GuardReversal {
                 ? version(key, GuardReversal::digest, Objects.requireNonNull(changed), text)
                 : present.object();
         List<ObjectVersion> versions = List.of(
-                ObjectVersion.of(former, true, secret && withheld.test(key)),
+                ObjectVersion.of(
+                        former,
+                        true,
+                        secret && replacement(former).filter(withheld).isPresent()),
                 ObjectVersion.of(bad, present.exists(), false),
                 ObjectVersion.of(present.object(), present.exists(), false));
         return UndoPlanner.reverseFirstChange(new Timeline(key, versions), note -> {
@@ -152,10 +153,13 @@ public final class GuardReversal {
 
     /** The row that replaced the version which a write puts back; empty if a controller wrote it. */
     public Optional<JournalEntry> undoneBy(Write write) {
-        return history.back(write.key())
-                .takeWhile(row -> row.revision() > write.former().revision())
-                .reduce((_, earlier) -> earlier)
-                .filter(row -> Origin.of(row).isPerson());
+        return replacement(write.former()).filter(row -> Origin.of(row).isPerson());
+    }
+
+    private Optional<JournalEntry> replacement(StoredObject former) {
+        return history.back(former.key())
+                .takeWhile(row -> row.revision() > former.revision())
+                .reduce((_, earlier) -> earlier);
     }
 
     /** The value at the verdict, and each one that has replaced its predecessor since. */
