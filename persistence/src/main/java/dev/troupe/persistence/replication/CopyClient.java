@@ -125,7 +125,13 @@ final class CopyClient implements AutoCloseable {
             throw noRoom(free + database.takenBytes());
         }
         try {
-            ask(address, group, MemberAdmission.ADMIT, admit);
+            long seen = ask(address, group, MemberStandings.TOPIC, new Topic.Nothing())
+                    .applied();
+            ask(
+                    address,
+                    group,
+                    MemberAdmission.ADMIT,
+                    new MemberAdmission.Request(admit.id(), admit.name(), admit.address(), seen));
         } catch (IOException e) {
             throw tight
                     ? new IOException(Failures.text(noRoom(free)) + ", or start a majority: " + Failures.text(e), e)

@@ -9,6 +9,7 @@ import dev.troupe.persistence.replication.state.AppliedEntry;
 import dev.troupe.persistence.replication.state.Applier;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.GroupState;
+import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.persistence.replication.state.LogEntry;
 import dev.troupe.persistence.replication.state.LogPosition;
 import java.io.IOException;
@@ -43,6 +44,7 @@ final class LocalMember implements LogListener {
     private volatile Runnable newLeader = () -> {};
     private volatile boolean closing;
     private volatile boolean superseded;
+    private volatile long lastRemoval;
 
     LocalMember(MemberMachine machine, MemberFiles.MemberIdentity identity, MemberHost host)
             throws IOException, SQLException {
@@ -52,6 +54,7 @@ final class LocalMember implements LogListener {
         this.stretch = new TimeoutStretch(clock()::nanoTime);
         this.applier = new Applier(machine.database().openStore());
         this.applied = new AppliedIndex(applier.position().index());
+        this.lastRemoval = applied.get();
         this.effects = new EntryEffects(host, state());
         this.channels = machine.links().open(this::isBack);
         this.questions = new MemberQuestions(identity.id(), identity.group(), channels, this::address, clock());
@@ -168,10 +171,16 @@ final class LocalMember implements LogListener {
         LogEntry entry = LogEntry.decode(bytes);
         AppliedEntry result = applier.apply(term, index, entry).orElse(null);
         if (result != null) {
+            lastRemoval = entry.command() instanceof LogCommand.Remove ? index : lastRemoval;
             effects.follow(result, proposer.originals(entry), state(), size);
             proposer.applied(result);
             obey(state());
         }
+    }
+
+    /** No member has been removed after this index. */
+    long lastRemoval() {
+        return lastRemoval;
     }
 
     /** See {@link GroupState#supersedes}. */

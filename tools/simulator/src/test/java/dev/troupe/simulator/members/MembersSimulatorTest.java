@@ -3,6 +3,7 @@ package dev.troupe.simulator.members;
 import static dev.troupe.simulator.members.Agenda.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
@@ -46,6 +47,30 @@ class MembersSimulatorTest {
             assertThat(second.jvm).isNull();
             scenario.advanceTo(20 * SECOND);
             assertThat(second.jvm).isNotNull();
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    @Test
+    void aRequestToJoinThatArrivesAfterTheNodesRemovalIsRefused() {
+        Scenario scenario = new Scenario(new Run(1, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            Jvm asked = Objects.requireNonNull(scenario.machines.getFirst().jvm);
+            GroupMember gone = asked.group().state().members().getLast();
+            var late = new MemberAdmission.Request(
+                    "late", gone.name(), gone.address(), asked.group().rolesIndex());
+            asked.group().propose(new LogCommand.Remove(gone.id()));
+            scenario.advanceTo(35 * SECOND);
+
+            asked.log().listener().answer(MemberAdmission.ADMIT.request("", late));
+            scenario.advanceTo(40 * SECOND);
+
+            assertThat(asked.group().state().wanted())
+                    .noneMatch(member -> member.name().equals(gone.name()));
         } finally {
             scenario.agenda.close();
             scenario.shipping.close();
