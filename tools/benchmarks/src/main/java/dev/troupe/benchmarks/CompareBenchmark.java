@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         description = "Requests, watches, lists and scheduling on Troupe and on another cluster, as ratios.")
 final class CompareBenchmark implements Callable<Integer> {
-    private static final int SCHEDULING_ROUNDS = 3;
+    private static final int FURTHER_ROUNDS = 3;
     private static final double KIB_PER_MIB = 1024;
 
     @Mixin
@@ -33,8 +33,8 @@ final class CompareBenchmark implements Callable<Integer> {
 
     @Option(
             names = "--rounds",
-            defaultValue = "3",
-            description = "The rounds of requests after the first one, and of watches and lists; the medians count.")
+            defaultValue = "7",
+            description = "The rounds of requests after the first one; the medians count.")
     private int rounds;
 
     @Option(
@@ -65,10 +65,10 @@ final class CompareBenchmark implements Callable<Integer> {
         processes.forEach(CompareBenchmark::requireProcess);
         int count = target.count(3000);
         int callers = target.callers(32);
-        try (ComparedCluster other = new ComparedCluster(peer, callers)) {
+        try (ComparedCluster other = new ComparedCluster(peer, callers, List.of())) {
             warmClient(count, callers);
             try (BenchCluster cluster = target.open(nodes);
-                    ComparedCluster ours = new ComparedCluster(cluster.kubeconfig(), callers)) {
+                    ComparedCluster ours = new ComparedCluster(cluster.kubeconfig(), callers, List.of())) {
                 if (!processes.isEmpty()) {
                     other.runsIn(processes);
                     ours.runsIn(cluster.allProcesses().stream()
@@ -78,9 +78,17 @@ final class CompareBenchmark implements Callable<Integer> {
                 String load = "compare n=" + count + " c=" + callers;
                 compare(load + " first", 1, ours, other, each -> each.requests(count));
                 compare(load, rounds, ours, other, each -> each.requests(count));
-                compare("compare", rounds, ours, other, ComparedCluster::watchAndList);
+                if (!processes.isEmpty()) {
+                    compare("compare", FURTHER_ROUNDS, ours, other, ComparedCluster::rest);
+                }
+                if (nodes > 1) {
+                    try (var spread = new ComparedCluster(cluster.kubeconfig(), callers, cluster.nodeAddresses())) {
+                        compare(load + " spread", FURTHER_ROUNDS, spread, other, each -> each.requests(count));
+                    }
+                }
+                compare("compare", FURTHER_ROUNDS, ours, other, ComparedCluster::watchAndList);
                 if (pods > 0) {
-                    compare("compare pods=" + pods, SCHEDULING_ROUNDS, ours, other, each -> each.schedule(pods));
+                    compare("compare pods=" + pods, FURTHER_ROUNDS, ours, other, each -> each.schedule(pods));
                 }
                 if (!processes.isEmpty()) {
                     compareMemory(cluster.allProcesses());
@@ -110,7 +118,7 @@ final class CompareBenchmark implements Callable<Integer> {
     /** The client's JVM is slow at first. It gets a third cluster, so that the first round finds the others cold. */
     private static void warmClient(int count, int callers) throws Exception {
         try (BenchCluster cluster = BenchCluster.open(null, 1);
-                ComparedCluster third = new ComparedCluster(cluster.kubeconfig(), callers)) {
+                ComparedCluster third = new ComparedCluster(cluster.kubeconfig(), callers, List.of())) {
             third.requests(count);
             third.watchAndList();
         }

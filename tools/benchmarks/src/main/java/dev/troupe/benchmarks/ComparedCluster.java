@@ -21,6 +21,7 @@ import java.util.function.IntFunction;
 final class ComparedCluster implements AutoCloseable {
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String NODES = "/api/v1/nodes";
+    private static final int REST_MILLIS = 5000;
     private static final int ALONE = 100;
     private static final int WATCHED = 1000;
     private static final int WATCH_CALLERS = 16;
@@ -51,12 +52,13 @@ final class ComparedCluster implements AutoCloseable {
     private List<Long> processes = List.of();
     private boolean hasNodes;
 
-    ComparedCluster(Path kubeconfig, int callers) throws IOException, InterruptedException {
+    /** @param hosts over which the requests are spread; none for the address in the kubeconfig */
+    ComparedCluster(Path kubeconfig, int callers, List<String> hosts) throws IOException, InterruptedException {
         ClusterAccess access = ClusterAccess.read(kubeconfig);
         this.callers = callers;
         this.setup = new ApiClient(access);
         setup.create(NAMESPACES, object("Namespace", name, "\"spec\":{}"));
-        this.client = new Http2Client(access);
+        this.client = hosts.isEmpty() ? new Http2Client(access) : new Http2Client(access, ApiClient.JSON, hosts);
     }
 
     /** For each measurement, the figure of each round. */
@@ -73,7 +75,10 @@ final class ComparedCluster implements AutoCloseable {
     void requests(int count) throws IOException, InterruptedException {
         String prefix = Objects.prefix();
         String path = maps + '/' + prefix;
+        List<Long> own = List.of(ProcessHandle.current().pid());
+        double before = NodeProcesses.cpuMillis(own);
         rate("create", count, i -> createMap(prefix + i));
+        add("create.clientCpu.ms", (NodeProcesses.cpuMillis(own) - before) / count);
         rate("get", count, i -> new Call(HttpMethod.GET, path + i, ""));
         rate("patch", count, i -> new Call(HttpMethod.PATCH, path + i, "{\"data\":{\"more\":\"v\"}}"));
         rate("delete", count, i -> new Call(HttpMethod.DELETE, path + i, ""));
@@ -83,6 +88,12 @@ final class ComparedCluster implements AutoCloseable {
                         .latencies()
                         .percentileMillis(0.5));
         client.run(ALONE, callers, i -> new Call(HttpMethod.DELETE, path + (count + i), ""));
+    }
+
+    void rest() throws InterruptedException {
+        double before = NodeProcesses.cpuMillis(processes);
+        Thread.sleep(REST_MILLIS);
+        add("idle.percent", 100 * (NodeProcesses.cpuMillis(processes) - before) / REST_MILLIS);
     }
 
     /** Measures the time from a create to its event, and that of a list. */

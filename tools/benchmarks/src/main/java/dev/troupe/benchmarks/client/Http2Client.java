@@ -16,12 +16,12 @@ import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /**
  * Puts a load on any Kubernetes API over HTTP/2, as Kubernetes' own clients speak it. It has one thread and native TLS: a
@@ -53,9 +53,13 @@ public final class Http2Client implements AutoCloseable {
 
     /** @param accepted the media type of responses */
     public Http2Client(ClusterAccess access, String accepted) {
+        this(access, accepted, Collections.nCopies(CONNECTIONS, access.server().getHost()));
+    }
+
+    /** @param hosts each gets a connection, and they take turns */
+    public Http2Client(ClusterAccess access, String accepted, List<String> hosts) {
         this.accepted = accepted;
         HttpClientOptions options = new HttpClientOptions()
-                .setDefaultHost(access.server().getHost())
                 .setDefaultPort(
                         access.server().getPort() < 0 ? HTTPS : access.server().getPort())
                 .setProtocolVersion(HttpVersion.HTTP_2)
@@ -70,8 +74,8 @@ public final class Http2Client implements AutoCloseable {
             options.setKeyCertOptions(KeyCertOptions.wrap(access.keys()));
         }
         this.token = access.token();
-        this.connections = Stream.<HttpClient>generate(() -> vertx.createHttpClient(options))
-                .limit(CONNECTIONS)
+        this.connections = hosts.stream()
+                .<HttpClient>map(host -> vertx.createHttpClient(new HttpClientOptions(options).setDefaultHost(host)))
                 .toList();
     }
 
@@ -120,7 +124,7 @@ public final class Http2Client implements AutoCloseable {
     /** Fails for an error response. Call this on the client's thread. */
     Future<HttpClientResponse> send(int number, Call call) {
         return connections
-                .get(number % CONNECTIONS)
+                .get(number % connections.size())
                 .request(call.method(), call.path())
                 .compose(request -> {
                     request.putHeader(HttpHeaders.ACCEPT, accepted);
