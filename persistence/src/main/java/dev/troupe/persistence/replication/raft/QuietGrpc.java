@@ -1,5 +1,6 @@
 package dev.troupe.persistence.replication.raft;
 
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
@@ -17,12 +18,16 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC transport of Ratis, with a leader that sends a heartbeat only when one is due.
+ * The gRPC transport of Ratis, with a leader that sends a heartbeat only when one is due, or to tell of a commit that no entry
+ * has carried.
  *
  * <p>While entries are under way, Ratis follows each reply with another heartbeat. These confirm no commit, and they take all the
  * processor time of a follower that is slow already, so that it may never catch up.
  */
 public final class QuietGrpc implements RpcType {
+    /** For how long a commit waits for the next entry. The leader answers its clients meanwhile. */
+    private static final long LINGER_MILLIS = Long.getLong("linger", 3);
+
     /** Ratis creates the transport from this name. */
     @Override
     public String name() {
@@ -41,6 +46,8 @@ public final class QuietGrpc implements RpcType {
 
     private static final class Appender extends GrpcLogAppender {
         private final AwaitForSignal signal = new KeptSignal();
+        private long toldCommit = -1;
+        private OptionalLong tellAt = OptionalLong.empty();
 
         Appender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
@@ -55,7 +62,34 @@ public final class QuietGrpc implements RpcType {
         public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
             boolean early = heartbeat && hasPendingDataRequests() && getHeartbeatWaitTimeMs() > 0;
-            return early ? null : super.newAppendEntriesRequest(callId, heartbeat);
+            AppendEntriesRequestProto request = early ? null : super.newAppendEntriesRequest(callId, heartbeat);
+            if (request == null && hasNews() && tellAt.isPresent() && System.nanoTime() - tellAt.getAsLong() >= 0) {
+                request = super.newAppendEntriesRequest(callId, true);
+            }
+            if (request != null) {
+                toldCommit = Math.max(toldCommit, request.getLeaderCommit());
+                tellAt = OptionalLong.empty();
+            }
+            return request;
+        }
+
+        @Override
+        public long getWaitTimeMs() {
+            if (!hasNews()) {
+                return super.getWaitTimeMs();
+            }
+            tellAt = OptionalLong.of(tellAt.orElse(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LINGER_MILLIS)));
+            return Math.min(LINGER_MILLIS, super.getWaitTimeMs());
+        }
+
+        /** Whether the follower has stored an entry whose commit it was not told. */
+        private boolean hasNews() {
+            return !hasPendingDataRequests()
+                    && !hasAppendEntries()
+                    && Math.max(toldCommit, getFollower().getCommitIndex())
+                            < Math.min(
+                                    getRaftLog().getLastCommittedIndex(),
+                                    getFollower().getMatchIndex());
         }
     }
 

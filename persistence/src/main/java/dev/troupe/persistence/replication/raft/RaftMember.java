@@ -134,7 +134,7 @@ public final class RaftMember implements MemberLog {
         return division.getInfo().getCurrentTerm();
     }
 
-    /** Ratis records each commit in an entry of its own. Followers learn only from the next heartbeat that this one is committed. */
+    /** A leader of 0.2.0 records each commit in an entry, of whose own commit followers learn only from the next heartbeat. */
     @Override
     public long committed() {
         RaftLog log = division.getRaftLog();

@@ -102,6 +102,8 @@ public final class RaftOptions {
         RaftServerConfigKeys.Log.setWriteBufferSize(
                 properties, SizeInBytes.valueOf(ENTRY_BUFFER.getSize() + Long.BYTES));
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
+        // A record of each commit would double the flushes. QuietGrpc tells the followers instead.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         // The database is the snapshot, and a member copies it by itself.
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
