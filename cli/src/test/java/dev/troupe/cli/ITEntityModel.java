@@ -115,6 +115,7 @@ class ITEntityModel {
                 persistence.journal(),
                 persistence.feed()::head,
                 NodeLease.FOREVER,
+                () -> false,
                 InstantSource.system());
     }
 

@@ -3,14 +3,18 @@ package dev.troupe.resource;
 import static scala.jdk.javaapi.CollectionConverters.asJava;
 import static scala.jdk.javaapi.CollectionConverters.asScala;
 
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.ShardCoordinator;
 import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.IndexedSeq;
@@ -18,16 +22,18 @@ import scala.collection.immutable.Map;
 import scala.concurrent.Future;
 
 /**
- * Gives each node the same number of shards, and moves those of a leaving node before it stops. Only a few move at a time:
- * the coordinator stores each step on several nodes, one after the other, and requests to a shard that moves must wait.
+ * Gathers the shards on the oldest node while that has room, and otherwise gives each node the same number. It moves those of a
+ * leaving node before that stops. Only some move at a time: the coordinator stores each step on several nodes, one after the other,
+ * and requests to a shard that moves must wait.
  */
 final class GradualShardAllocation implements ShardCoordinator.ActorSystemDependentAllocationStrategy {
-    private static final int AT_ONCE = 4;
+    /** Nodes get their shards more slowly than leaving ones lose them, because their JVMs are not warm yet. */
+    private static final int AT_ONCE = 2;
+
+    private static final int LEAVING_AT_ONCE = 16;
     private static final double LARGEST_PART = 0.1;
 
-    /** New nodes get their shards more slowly than leaving ones lose them, because their JVMs are not warm yet. */
-    private static final long BALANCE_EVERY_NANOS = Duration.ofSeconds(2).toNanos();
-
+    private final BooleanSupplier gathers;
     private final String region;
     private final ShardCoordinator.ActorSystemDependentAllocationStrategy balance =
             (ShardCoordinator.ActorSystemDependentAllocationStrategy)
@@ -35,9 +41,9 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
 
     private @Nullable Cluster cluster;
     private @Nullable LeavingNodes leaving;
-    private long balancedAt = System.nanoTime();
 
-    GradualShardAllocation(Region region) {
+    GradualShardAllocation(Region region, BooleanSupplier gathers) {
+        this.gathers = gathers;
         this.region = region.typeKey().name();
     }
 
@@ -53,6 +59,10 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
     @Override
     public Future<ActorRef> allocateShard(
             ActorRef requester, String shard, Map<ActorRef, IndexedSeq<String>> allocations) {
+        Optional<ActorRef> home = home(allocations);
+        if (home.isPresent()) {
+            return Future.successful(home.get());
+        }
         Map<ActorRef, IndexedSeq<String>> staying = allocations;
         for (ActorRef each : asJava(allocations.keySet())) {
             staying = nodeLeaving(each) == null ? staying : staying.removed(each);
@@ -66,20 +76,40 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
         List<ActorRef> departing = asJava(allocations.keySet()).stream()
                 .filter(each -> nodeLeaving(each) != null)
                 .toList();
-        if (departing.isEmpty() && System.nanoTime() - balancedAt > BALANCE_EVERY_NANOS) {
-            balancedAt = System.nanoTime();
+        Optional<ActorRef> home = home(allocations);
+        if (departing.isEmpty() && home.isEmpty()) {
             return balance.rebalance(allocations, moving);
         }
         Set<String> next = Set.of();
         if (areAllReachable()) { // each move needs an answer from all nodes
-            next = departing.stream()
+            next = asJava(allocations.keySet()).stream()
+                    .filter(each -> departing.isEmpty() ? !each.equals(home.orElse(null)) : departing.contains(each))
                     .flatMap(each -> asJava(allocations.apply(each)).stream())
                     .filter(shard -> !moving.contains(shard))
-                    .limit(Math.max(0, AT_ONCE - moving.size()))
+                    .limit(Math.max(0, (departing.isEmpty() ? AT_ONCE : LEAVING_AT_ONCE) - moving.size()))
                     .collect(Collectors.toSet());
         }
         departing.stream().filter(each -> allocations.apply(each).isEmpty()).forEach(this::tellVacated);
         return Future.successful(asScala(next).toSet());
+    }
+
+    /** The region of the oldest node that stays, if it is to have all shards. */
+    private Optional<ActorRef> home(Map<ActorRef, IndexedSeq<String>> allocations) {
+        Cluster members = cluster;
+        if (members == null || !gathers.getAsBoolean()) {
+            return Optional.empty();
+        }
+        return StreamSupport.stream(members.state().getMembers().spliterator(), false)
+                .filter(member -> member.status() == MemberStatus.up())
+                .sorted(Member.ageOrdering())
+                .flatMap(member -> asJava(allocations.keySet()).stream()
+                        .filter(each -> member.address()
+                                .equals(
+                                        each.path().address().hasLocalScope()
+                                                ? members.selfAddress()
+                                                : each.path().address())))
+                .filter(each -> nodeLeaving(each) == null)
+                .findFirst();
     }
 
     private void tellVacated(ActorRef vacated) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -76,6 +77,7 @@ public final class ObjectSharding implements ObjectClient {
      * @param controllerContext the dependencies of controllers, requested when the first one starts
      * @param revision the highest that this node knows to be stored
      * @param lease entities on this node answer only while it is valid
+     * @param gathers whether this node takes all shards if it is the oldest
      */
     public static ObjectSharding start(
             ActorSystem<?> system,
@@ -86,18 +88,19 @@ public final class ObjectSharding implements ObjectClient {
             EntityJournal journal,
             LongSupplier revision,
             NodeLease lease,
+            BooleanSupplier gathers,
             InstantSource clock) {
         ActiveKinds active = new ActiveKinds(kinds, rules, controllers, controllerContext);
         ObjectSharding objects = new ObjectSharding(system, active, journal, revision, lease, clock);
         for (Region region : Region.values()) {
-            objects.regions.put(region, objects.init(region));
+            objects.regions.put(region, objects.init(region, gathers));
         }
         EntityFailures.logDroppedMessages(system);
         ShardDeparture.onShutdown(system, CONTROL_ROLE);
         return objects;
     }
 
-    private ActorRef<ShardingEnvelope<ObjectCommand>> init(Region region) {
+    private ActorRef<ShardingEnvelope<ObjectCommand>> init(Region region, BooleanSupplier gathers) {
         ClusterShardingSettings settings =
                 ClusterShardingSettings.create(system).withRole(CONTROL_ROLE);
         Entity<ObjectCommand, ShardingEnvelope<ObjectCommand>> entity = Entity.of(
@@ -112,9 +115,10 @@ public final class ObjectSharding implements ObjectClient {
                                 .withAllocationStrategy(new NodeShardAllocation());
                     case ACTIVE ->
                         entity.withSettings(settings.withNoPassivationStrategy())
-                                .withAllocationStrategy(new GradualShardAllocation(region));
+                                .withAllocationStrategy(new GradualShardAllocation(region, gathers));
                     case PASSIVE ->
-                        entity.withSettings(settings).withAllocationStrategy(new GradualShardAllocation(region));
+                        entity.withSettings(settings)
+                                .withAllocationStrategy(new GradualShardAllocation(region, gathers));
                 });
     }
 

@@ -27,6 +27,8 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes in this process, of which the one with all shards and their coordinators leaves. */
 final class ShardDepartureTest {
@@ -61,6 +63,8 @@ final class ShardDepartureTest {
     private final ActorSystem<Void> first = ActorSystem.create(Behaviors.empty(), "departure", CONFIG);
     private final ActorSystem<Void> second = ActorSystem.create(Behaviors.empty(), "departure", CONFIG);
 
+    private volatile boolean gathers;
+
     @AfterEach
     void stop() {
         first.terminate();
@@ -93,7 +97,7 @@ final class ShardDepartureTest {
             ClusterSharding.get(system)
                     .init(Entity.of(region.typeKey(), context -> entity(region + context.getEntityId(), system))
                             .withStopMessage(ObjectCommand.Stop.INSTANCE)
-                            .withAllocationStrategy(new GradualShardAllocation(region)));
+                            .withAllocationStrategy(new GradualShardAllocation(region, () -> gathers)));
         }
         ShardDeparture.onShutdown(system, "control");
     }
@@ -116,13 +120,30 @@ final class ShardDepartureTest {
 
     @Test
     void aCoordinatorThatFailedStartsAgain() {
-        GradualShardAllocation allocation = new GradualShardAllocation(Region.PASSIVE);
+        GradualShardAllocation allocation = new GradualShardAllocation(Region.PASSIVE, () -> false);
         allocation.start(Adapter.toClassic(first));
         assertThatCode(() -> allocation.start(Adapter.toClassic(first))).doesNotThrowAnyException();
     }
 
     @Test
-    void anotherNodeHasAllShardsBeforeTheFirstOneStops() {
+    void theShardsSpreadWhileTheOldestNodeHasNoRoom() {
+        join(first);
+        join(second);
+        await().until(() -> upMembers() == 2);
+        for (boolean hasRoom : new boolean[] {true, false, true}) {
+            gathers = hasRoom;
+            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+                wakeAll(second);
+                assertThat(running).hasSize(ENTITIES).containsValue(address(first));
+                assertThat(running.containsValue(address(second))).isNotEqualTo(hasRoom);
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anotherNodeHasAllShardsBeforeTheFirstOneStops(boolean hasRoom) {
+        gathers = hasRoom;
         join(first);
         await().untilAsserted(() -> {
             wakeAll(first);

@@ -128,6 +128,10 @@ public record ObjectLayer(
                 persistence.journal(),
                 persistence.feed()::head,
                 entityLease,
+                () -> persistence
+                        .group()
+                        .filter(group -> group.active().hasRoom())
+                        .isPresent(),
                 clock);
 
         QuotaCharges quotas = new QuotaCharges(system, clock);

@@ -11,6 +11,7 @@ import dev.troupe.protocol.node.NodeLease;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -93,8 +94,12 @@ public final class EntityLease implements NodeLease {
         Roles roles = group.roles();
         Predicate<Map<String, EntityLeaseVoter.Vote>> granted = votes -> EntityLeaseVoter.grant(votes, roles);
         EntityLeaseVoter.Renewal renewal = new EntityLeaseVoter.Renewal(uid, duration.toMillis(), rolesIndex);
+        Set<String> asked = roles.electorate();
+        group.state()
+                .wanted()
+                .forEach(member -> asked.add(member.id())); // the answer of a listener is only a sign of life
         group.questions()
-                .askAll(roles.electorate(), EntityLeaseVoter.RENEW, renewal, scale.millis(LONGEST_MILLIS), granted)
+                .askAll(asked, EntityLeaseVoter.RENEW, renewal, scale.millis(LONGEST_MILLIS), granted)
                 .thenAccept(votes -> {
                     if (granted.test(votes)) {
                         boolean whole = votes.values().stream().allMatch(EntityLeaseVoter.Vote::stretches);

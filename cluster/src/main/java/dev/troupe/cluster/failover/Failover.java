@@ -5,6 +5,7 @@ import dev.troupe.cluster.lease.Electorate;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.persistence.PersistenceSettings;
+import dev.troupe.persistence.replication.ActiveNode;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.state.GroupMember;
@@ -97,7 +98,14 @@ public final class Failover implements Electorate {
     }
 
     private ReplicatedFormation start(JournalGroup group) {
-        probes.follow(group.stretch());
+        probes.follow(group.stretch(), group.questions()::answeredAt);
+        Duration reports = Duration.ofMillis(ActiveNode.REPORT_MILLIS);
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        reports,
+                        reports,
+                        new LoadReport(Cluster.get(system), group.active()),
+                        system.executionContext());
         lease.vote(group, scale);
         spawn("entity-lease-renewer", lease.renewer(group, uid, scale));
         spawn("member-downing", MemberDowning.create(group, lease, scale));

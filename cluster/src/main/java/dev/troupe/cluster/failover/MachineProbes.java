@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ public final class MachineProbes {
     private final Map<InetSocketAddress, Machine> silent = new HashMap<>();
     private final Map<InetSocketAddress, Long> wronglySuspectedAt = new HashMap<>();
     private volatile TimeoutStretch stretch;
+    private volatile Function<String, Optional<Long>> answers = _ -> Optional.empty();
 
     /** The result of a probe. */
     public enum Reply {
@@ -116,9 +118,14 @@ public final class MachineProbes {
         return scale.millis(SILENT_MILLIS);
     }
 
-    /** From now on a busy JVM gets more time while this node is slow itself. */
-    public void follow(TimeoutStretch measured) {
+    /** From now on a busy JVM gets more time while this node is slow itself, and answers on the log's port are signs of life. */
+    public void follow(TimeoutStretch measured, Function<String, Optional<Long>> answersByHost) {
         stretch = measured;
+        answers = answersByHost;
+    }
+
+    Optional<Long> answeredAt(String host) {
+        return answers.apply(host);
     }
 
     /** The silence after which a node is given up. A kernel answers under any load. */

@@ -3,6 +3,8 @@ package dev.troupe.cluster.failover;
 import com.typesafe.config.Config;
 import dev.troupe.persistence.replication.TimeoutStretch;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.remote.FailureDetector;
@@ -19,8 +21,14 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>An observer that was late itself starts to count again. A node that was wrongly given up gets twice the time.
+ *
+ * <p>The votes on this node's entity lease count as heartbeats too, so that Pekko needs few. They only bridge the time until Pekko's
+ * next one is due, because shards need its connection.
  */
 public final class ProbingFailureDetector implements FailureDetector, FailureDetectorWithAddress {
+    /** As {@code heartbeat-interval} in the settings. */
+    public static final Duration GOSSIP_INTERVAL = Duration.ofSeconds(1);
+
     private final MachineProbes probes;
     private final TimeoutStretch lateness;
     private @Nullable InetSocketAddress machine;
@@ -28,6 +36,8 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
     private boolean givenUp;
     private long silentSince;
     private long lookedAt;
+    private long nextGossip;
+    private String host = "";
 
     /** Called by Pekko. */
     public ProbingFailureDetector(Config config, EventStream system) {
@@ -41,7 +51,9 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
 
     @Override
     public synchronized void setAddress(String address) {
-        machine = MachineProbes.socket(AddressFromURIString.parse(address));
+        Address parsed = AddressFromURIString.parse(address);
+        machine = MachineProbes.socket(parsed);
+        host = parsed.getHost().orElseThrow();
     }
 
     @Override
@@ -51,19 +63,24 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
 
     @Override
     public synchronized void heartbeat() {
-        if (machine != null) {
-            probes.heard(machine);
-            if (givenUp) {
-                probes.wronglySuspected(machine);
-            }
+        if (machine != null && givenUp) {
+            probes.wronglySuspected(machine);
         }
-        if (monitoring) {
-            lateness.measured(probes.now() - silentSince, probes.firstProbe().toNanos());
-        }
+        heard(probes.now());
         monitoring = true;
         givenUp = false;
-        silentSince = probes.now();
         lookedAt = silentSince;
+        nextGossip = silentSince + GOSSIP_INTERVAL.toNanos();
+    }
+
+    private void heard(long at) {
+        if (machine != null) {
+            probes.heard(machine);
+        }
+        if (monitoring) {
+            lateness.measured(at - silentSince, probes.firstProbe().toNanos());
+        }
+        silentSince = at;
     }
 
     @Override
@@ -72,6 +89,9 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
         if (!monitoring || address == null) {
             return true;
         }
+        probes.answeredAt(host)
+                .filter(at -> !givenUp && at - silentSince > 0 && at - nextGossip < 0)
+                .ifPresent(this::heard);
         long silent = probes.firstProbe().toNanos();
         long now = probes.now();
         if (now - lookedAt > silent && !givenUp) {

@@ -3,11 +3,13 @@ package dev.troupe.cluster.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.persistence.replication.TimeoutScale;
+import dev.troupe.persistence.replication.TimeoutStretch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +49,17 @@ class ProbingFailureDetectorTest {
     void theMachinesReplyDecides(MachineProbes.Reply said, double scale, long expected) {
         reply = said;
         assertThat(patience(detector(scale))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 500, 2000", "ACCEPTED, 60000, 5950"})
+    void votesBridgeOnlyTheTimeUntilPekkosNextHeartbeat(MachineProbes.Reply said, long lastVote, long expected) {
+        reply = said;
+        ProbingFailureDetector detector = detector(1);
+        probes.follow(
+                new TimeoutStretch(probes::now),
+                host -> Optional.of(Math.min(millis, lastVote) * 1_000_000).filter(_ -> host.equals("192.0.2.2")));
+        assertThat(patience(detector)).isEqualTo(expected);
     }
 
     @Test

@@ -92,6 +92,10 @@ public final class JournalGroup implements Replicas {
         return member.stretch();
     }
 
+    public ActiveNode active() {
+        return standings.active();
+    }
+
     /** For the journal's writer. */
     public BatchStore store() {
         return store;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ public final class MemberQuestions {
     private final MemberLinks channels;
     private final Function<String, @Nullable String> addresses;
     private final MemberClock clock;
+    private final Map<String, Long> answered = new ConcurrentHashMap<>();
     private final Map<String, Function<byte[], CompletionStage<byte[]>>> handlers = new ConcurrentHashMap<>();
 
     /** @param addresses finds a member's address by its id */
@@ -81,7 +83,17 @@ public final class MemberQuestions {
         } else {
             answer = channels.ask(address, group, request, timeout);
         }
-        return answer.thenApply(bytes -> Topic.decode(bytes, topic.answer()));
+        return answer.thenApply(bytes -> {
+            if (address != null) {
+                answered.put(address.substring(0, address.lastIndexOf(':')), clock.nanoTime());
+            }
+            return Topic.decode(bytes, topic.answer());
+        });
+    }
+
+    /** When the member on a host has last answered, by {@link MemberClock#nanoTime}. */
+    public Optional<Long> answeredAt(String host) {
+        return Optional.ofNullable(answered.get(host));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +32,7 @@ final class MemberStandings {
     private final LocalMember member;
     private final Duration timeout;
     private final Map<String, Heard> heard = new ConcurrentHashMap<>();
+    private final ActiveNode active;
     private volatile boolean serving;
 
     /**
@@ -38,8 +40,9 @@ final class MemberStandings {
      *
      * @param applied the index up to which it has applied the log
      * @param serving whether it works as a control node
+     * @param wantsLead see {@link ActiveNode}; earlier versions send neither this nor the load
      */
-    record Standing(long applied, GroupState state, Roles roles, boolean serving) {}
+    record Standing(long applied, GroupState state, Roles roles, boolean serving, boolean wantsLead, double cpu) {}
 
     /**
      * The last answer of a member.
@@ -52,6 +55,13 @@ final class MemberStandings {
     MemberStandings(LocalMember member) {
         this.member = member;
         this.timeout = member.settings().scale().millis(ANSWER_MILLIS);
+        this.active = new ActiveNode(
+                member.raft()::leads,
+                () -> heard.values().stream()
+                        .filter(last -> last.answers() && last.standing().serving() && last.standing().cpu() > 0)
+                        .mapToDouble(last -> last.standing().cpu())
+                        .min()
+                        .orElse(1));
         member.questions()
                 .answer(
                         TOPIC,
@@ -59,7 +69,22 @@ final class MemberStandings {
                                 member.applied().get(),
                                 member.state(),
                                 member.raft().roles(),
-                                serving));
+                                serving,
+                                active.wantsLead(),
+                                active.cpu()));
+    }
+
+    ActiveNode active() {
+        return active;
+    }
+
+    /** Another voter that wants the lead, and could take it at once. */
+    Optional<String> claimant() {
+        return those(last -> last.standing().wantsLead()).stream()
+                .filter(other -> !other.equals(member.id())
+                        && serving().contains(other)
+                        && member.raft().roles().voters().contains(other))
+                .min(Comparator.naturalOrder());
     }
 
     void serving(boolean now) {

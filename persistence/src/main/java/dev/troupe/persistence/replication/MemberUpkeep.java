@@ -24,6 +24,13 @@ final class MemberUpkeep implements AutoCloseable {
     private static final FailureLog FAILURES = new FailureLog(LOG, "replication");
     private static final long TICK_MILLIS = 250;
     private static final int TICKS_BETWEEN_QUESTIONS = 4;
+
+    /** A member that follows a leader decides nothing urgent by the answers. */
+    private static final int TICKS_BETWEEN_A_FOLLOWERS_QUESTIONS = 16;
+
+    /** Writes wait during a hand-over, also during one that fails. */
+    private static final int TICKS_BETWEEN_OFFERS = 2400;
+
     private static final long DATABASE_MILLIS = 500;
     private static final long FLUSH_MILLIS = 10_000;
 
@@ -44,6 +51,7 @@ final class MemberUpkeep implements AutoCloseable {
 
     // Only the ticks use these.
     private long ticks;
+    private long nextOffer;
     private final EntryWait unflushed = new EntryWait();
     private final EntryWait uncommitted = new EntryWait();
     private CompletableFuture<?> asking = CompletableFuture.completedFuture(null);
@@ -111,11 +119,14 @@ final class MemberUpkeep implements AutoCloseable {
 
     /** Its own lead proves nothing: Ratis does not step down while a command is repeated. */
     private boolean seesMajority() {
+        return follows() || member.raft().roles().isMajority(standings.live());
+    }
+
+    private boolean follows() {
         return member.raft()
-                        .leader()
-                        .filter(leader -> !leader.equals(member.id()))
-                        .isPresent()
-                || member.raft().roles().isMajority(standings.live());
+                .leader()
+                .filter(leader -> !leader.equals(member.id()))
+                .isPresent();
     }
 
     private void tick() throws IOException {
@@ -128,9 +139,12 @@ final class MemberUpkeep implements AutoCloseable {
         if (seesMajority()) {
             majoritySeenAt = clock.nanoTime();
         }
+        if (!raft.leads()) { // a former leader needs this time to withdraw its claim
+            nextOffer = Math.max(nextOffer, ticks + 2 * ActiveNode.REPORT_MILLIS / TICK_MILLIS);
+        }
         watchDisk();
         watchCommits();
-        boolean due = ticks++ % TICKS_BETWEEN_QUESTIONS == 0;
+        boolean due = ticks++ % (follows() ? TICKS_BETWEEN_A_FOLLOWERS_QUESTIONS : TICKS_BETWEEN_QUESTIONS) == 0;
         if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
             asking = standings.refresh();
             member.machine()
@@ -145,6 +159,15 @@ final class MemberUpkeep implements AutoCloseable {
         }
         if (changing.isDone() && raft.leads()) {
             changeRoles();
+        }
+        if (changing.isDone()
+                && raft.leads()
+                && ticks >= nextOffer
+                && RolePlan.isSettled(raft.roles(), member.wanted())) {
+            standings.claimant().ifPresent(claimant -> {
+                nextOffer = ticks + TICKS_BETWEEN_OFFERS;
+                changing = handOver(claimant, "that node has the objects");
+            });
         }
     }
 
@@ -213,13 +236,15 @@ final class MemberUpkeep implements AutoCloseable {
         if (!member.raft().leads() || next.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        LOG.info("this node hands the lead over to {}, because {}", next.get(), why);
-        return member.raft()
-                .handOver(next.get(), scale.millis(HAND_OVER_MILLIS))
-                .exceptionally(failure -> {
-                    FAILURES.warn("hand the lead over to", next.get(), failure);
-                    return null;
-                });
+        return handOver(next.orElseThrow(), why);
+    }
+
+    private CompletableFuture<?> handOver(String voter, String why) {
+        LOG.info("this node hands the lead over to {}, because {}", voter, why);
+        return member.raft().handOver(voter, scale.millis(HAND_OVER_MILLIS)).exceptionally(failure -> {
+            FAILURES.warn("hand the lead over to", voter, failure);
+            return null;
+        });
     }
 
     /** {@code troupe upgrade finish} writes to the database of one member. */

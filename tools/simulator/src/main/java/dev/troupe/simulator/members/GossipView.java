@@ -7,6 +7,7 @@ import dev.troupe.cluster.failover.Gossip;
 import dev.troupe.cluster.failover.MachineProbes;
 import dev.troupe.cluster.failover.MachineProbes.Reply;
 import dev.troupe.cluster.failover.ProbingFailureDetector;
+import dev.troupe.persistence.replication.ActiveNode;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogCommand;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One JVM's part in a {@link GossipCluster}, with the real failure detector for each other member. */
 final class GossipView implements Gossip {
-    static final long HEARTBEAT_MILLIS = 300;
 
     private static final long PROBE_TIMEOUT = 700 * MILLI;
     private static final long LONGEST_HAND_OVER = 5 * SECOND;
@@ -88,7 +88,9 @@ final class GossipView implements Gossip {
         joined.members.removeIf(member -> member.machine == jvm.machine);
         joined.members.add(jvm);
         cluster = joined;
-        jvm.clock.every(HEARTBEAT_MILLIS, () -> {
+        probes.follow(jvm.group().stretch(), jvm.group().questions()::answeredAt);
+        jvm.clock.every(ActiveNode.REPORT_MILLIS, () -> jvm.group().active().report(isOldest(), 0, 0));
+        jvm.clock.every(ProbingFailureDetector.GOSSIP_INTERVAL.toMillis(), () -> {
             for (Jvm member : joined.members) {
                 if (member != jvm
                         && answers(member)

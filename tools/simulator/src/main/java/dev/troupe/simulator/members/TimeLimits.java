@@ -5,6 +5,7 @@ import static dev.troupe.simulator.members.Agenda.SECOND;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
+import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberDowning;
 import dev.troupe.consistency.fault.FaultKind;
 import dev.troupe.persistence.journal.JournalException;
@@ -76,7 +77,7 @@ final class TimeLimits {
         if (drill != null) {
             takenOver = true;
             long waited = scenario.now() - drill.at();
-            long least = (drill.kind() == FaultKind.PAUSE ? PAUSED : LOST) - GossipView.HEARTBEAT_MILLIS * MILLI;
+            long least = (drill.kind() == FaultKind.PAUSE ? PAUSED : LOST) - EntityLease.RENEW_MILLIS * MILLI;
             require(downed == drill.victim() && waited >= least, "the objects of " + downed + " have moved", waited);
             scenario.reached(MemberPath.TIMED_TAKEOVER);
         }

@@ -3,6 +3,7 @@ package dev.troupe.simulator.members;
 import static dev.troupe.simulator.members.Agenda.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.persistence.replication.MemberAdmission;
 import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.Run;
@@ -14,6 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("background")
 class MembersSimulatorTest {
@@ -71,6 +74,25 @@ class MembersSimulatorTest {
 
             assertThat(asked.group().state().wanted())
                     .noneMatch(member -> member.name().equals(gone.name()));
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, SEED_WITH_FIVE_MACHINES})
+    void theLeadFollowsTheOldestNodeAfterAFailover(long seed) {
+        Scenario scenario = new Scenario(new Run(seed, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            scenario.machines.getFirst().cutPower(10 * SECOND);
+            scenario.advanceTo(70 * SECOND);
+
+            assertThat(scenario.jvms().filter(jvm -> jvm.log().leads()))
+                    .singleElement()
+                    .matches(jvm -> jvm.gossip.isOldest());
         } finally {
             scenario.agenda.close();
             scenario.shipping.close();
