@@ -3,6 +3,8 @@ package dev.troupe.simulator.members;
 import static dev.troupe.simulator.members.Agenda.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.persistence.replication.MemberAdmission;
+import dev.troupe.persistence.replication.state.GroupMember;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.simulator.Run;
 import dev.troupe.simulator.Simulator;
@@ -13,6 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("background")
 class MembersSimulatorTest {
@@ -46,6 +50,49 @@ class MembersSimulatorTest {
             assertThat(second.jvm).isNull();
             scenario.advanceTo(20 * SECOND);
             assertThat(second.jvm).isNotNull();
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    @Test
+    void aRequestToJoinThatArrivesAfterTheNodesRemovalIsRefused() {
+        Scenario scenario = new Scenario(new Run(1, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            Jvm asked = Objects.requireNonNull(scenario.machines.getFirst().jvm);
+            GroupMember gone = asked.group().state().members().getLast();
+            var late = new MemberAdmission.Request(
+                    "late", gone.name(), gone.address(), asked.group().rolesIndex());
+            asked.group().propose(new LogCommand.Remove(gone.id()));
+            scenario.advanceTo(35 * SECOND);
+
+            asked.log().listener().answer(MemberAdmission.ADMIT.request("", late));
+            scenario.advanceTo(40 * SECOND);
+
+            assertThat(asked.group().state().wanted())
+                    .noneMatch(member -> member.name().equals(gone.name()));
+        } finally {
+            scenario.agenda.close();
+            scenario.shipping.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, SEED_WITH_FIVE_MACHINES})
+    void theLeadFollowsTheOldestNodeAfterAFailover(long seed) {
+        Scenario scenario = new Scenario(new Run(seed, Set.of(), null));
+        try {
+            scenario.machines.forEach(ControlMachine::start);
+            scenario.advanceTo(30 * SECOND);
+            scenario.machines.getFirst().cutPower(10 * SECOND);
+            scenario.advanceTo(70 * SECOND);
+
+            assertThat(scenario.jvms().filter(jvm -> jvm.log().leads()))
+                    .singleElement()
+                    .matches(jvm -> jvm.gossip.isOldest());
         } finally {
             scenario.agenda.close();
             scenario.shipping.close();
