@@ -59,7 +59,8 @@ function ofNode(node: KubeObject): Status {
 function ofWorkload(object: KubeObject, ready = 0, wanted = 1): Status {
   const text = `${ready}/${wanted} ready`;
   // An undone rollout counts as failed for a while, but the workload runs as before.
-  const progress = condition(object, "Guarded")?.reason === "Undone" ? undefined : condition(object, "Progressing");
+  const isUndone = ["Undoing", "Undone"].includes(condition(object, "Guarded")?.reason ?? "");
+  const progress = isUndone ? undefined : condition(object, "Progressing");
   const failure = condition(object, "ReplicaFailure") ?? (progress?.status === "False" ? progress : undefined);
   if (failure) return { text: `${text}, stuck`, tone: "bad", why: explained(failure), since: failure.lastTransitionTime };
   const since = condition(object, "Available")?.lastTransitionTime ?? object.metadata.creationTimestamp;

@@ -11,6 +11,7 @@ export function failedGuard(object: KubeObject): Condition | undefined {
 }
 
 const VERDICTS = new Map([
+  ["Undoing", "Change being undone"],
   ["Undone", "Change undone"],
   ["UndoFailed", "Undo failed"],
   ["Reapplied", "Bad change applied again"],
@@ -19,7 +20,7 @@ const VERDICTS = new Map([
 export const verdictText = (reason = "") => VERDICTS.get(reason) ?? reason;
 
 /** After an undo, the workload runs as before. */
-export const verdictTone = (reason = "") => (reason === "Undone" ? "busy" : "bad");
+export const verdictTone = (reason = "") => (reason === "Undone" || reason === "Undoing" ? "busy" : "bad");
 
 /** The end of the second that a condition names; undefined if it has no time. */
 export function verdictTime({ lastTransitionTime = "" }: Condition): number | undefined {

@@ -14,7 +14,7 @@ public record GuardHistory(JournalRows rows) {
     private static final int MOST_ROWS = 20_000;
 
     /** From the newest row on, until one is missing. */
-    Stream<JournalEntry> back(ResourceKey key) {
+    public Stream<JournalEntry> back(ResourceKey key) {
         return Stream.iterate(
                         rows.last(key, Long.MAX_VALUE),
                         Optional::isPresent,
