@@ -34,7 +34,7 @@ public record AuditedWrites(Auditor auditor) implements WriteAudit {
                         ? success
                         : Failures.cause(failure) instanceof ApiException refusal ? refusal.code() : 500;
                 String message = failure == null ? "" : Failures.text(failure);
-                log(call, Stage.RESPONSE_COMPLETE, new Result(code, message, Body.of(new byte[0])));
+                log(call, Stage.RESPONSE_COMPLETE, new AuditEvent.Result(code, message, Body.of(new byte[0])));
             });
         });
     }
@@ -54,7 +54,7 @@ public record AuditedWrites(Auditor auditor) implements WriteAudit {
                 policy, id, info, uri, options.caller(), List.of(), options.fieldManager(), auditor.now());
     }
 
-    private CompletionStage<Boolean> log(AuditedCall call, Stage stage, @Nullable Result result) {
+    private CompletionStage<Boolean> log(AuditedCall call, Stage stage, AuditEvent.@Nullable Result result) {
         return call.policy().level() == Level.NONE || call.policy().omitStages().contains(stage)
                 ? CompletableFuture.completedFuture(true)
                 : auditor.write(new AuditEvent(call, stage, auditor.now(), null, Map.of(), null, result));
