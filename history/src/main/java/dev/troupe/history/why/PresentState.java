@@ -27,7 +27,8 @@ record PresentState(HistoryParts parts, UserInfo caller) {
     List<String> warnings(StoredObject object) {
         String name = object.key().name();
         boolean pod = object.key().resource().equals(Resources.PODS);
-        Set<String> inStatus = pod ? Set.of("FailedScheduling", "BackOff", "Failed") : Set.of();
+        Set<String> inStatus =
+                pod ? Set.of("FailedScheduling", "BackOff", "Failed") : Set.of("RolloutUndoing", "RolloutUndone");
         return list(Resources.EVENTS, object, event -> event.mentions(name))
                 .sorted(Comparator.comparingLong(StoredObject::revision).reversed())
                 .map(StoredObject::view)

@@ -97,7 +97,7 @@ public interface Managers {
         JsonNode labels = read(FeedFilter.of(SyncTool.HELM.resource).inNamespace(namespace), named).stream()
                 .map(secret -> secret.metadata().copyLabels())
                 .filter(each -> Json.text(each, "name").equals(name))
-                .max(Comparator.comparing(each -> each.path("version").asInt()))
+                .max(Comparator.comparingInt(each -> each.path("version").asInt()))
                 .orElseGet(Json::object);
         return Optional.of(new Manager(SyncTool.HELM, namespace + '/' + name, labels, !labels.isEmpty()));
     }
