@@ -77,6 +77,9 @@ public final class FutileWrites implements ObjectClient {
     }
 
     private synchronized Duration delay(Target target, long revision, Instant sent) {
+        if (revision == 0) {
+            return Duration.ZERO; // the answer is no stored object, but for example a token
+        }
         Streak last = recent.remove(target);
         int repeats = last != null
                         && last.revision() == revision
