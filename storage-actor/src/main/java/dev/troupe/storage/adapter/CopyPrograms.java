@@ -93,11 +93,11 @@ public final class CopyPrograms {
         Path freezer = Path.of("/sys/fs/cgroup/freezer");
         String root = Files.exists(freezer) ? freezer.toString() : "/sys/fs/cgroup";
         String name = "*pod" + podUid.replace('-', '?') + "*";
-        return Subprocess.run("find", root, "-type", "d", "-name", name, "-prune")
-                .output()
-                .lines()
-                .map(Path::of)
-                .toList();
+        Subprocess.Result found = Subprocess.run("find", root, "-type", "d", "-name", name, "-prune");
+        if (!found.ok() && found.output().isBlank()) {
+            throw new IOException("cannot find the control group of the pod " + podUid + ": " + found.said());
+        }
+        return found.output().lines().map(Path::of).toList();
     }
 
     private static Hold hold(String functions, Path folder) throws IOException {

@@ -151,7 +151,7 @@ record InstantCopies(
                 Hold _ = all(frozen, CopyPrograms::freeze)) {
             flush(devices.stream().map(inUse::get).toList(), writers.isEmpty() ? 0 : 1);
             for (Job job : jobs) {
-                copy(job, inUse.containsKey(job) && !frozen.contains(inUse.get(job)));
+                copy(job, writers.isEmpty() && inUse.containsKey(job) && !frozen.contains(inUse.get(job)));
             }
         } finally {
             pauseMillis = charge(inUse.keySet(), Duration.ofNanos(System.nanoTime() - start));
