@@ -20,7 +20,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 /** Before this node stops, its shards move to others, while it still answers. {@link GradualShardAllocation} moves them. */
 final class ShardDeparture {
     /** Coordinators on nodes with an earlier version of Troupe never move shards before a node stops. */
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofSeconds(18);
 
     private ShardDeparture() {}
 

@@ -21,7 +21,7 @@ public final class ActiveNode {
     private static final int REST_REPORTS = 120;
 
     private static final double BUSY_CPU = 0.85;
-    private static final double SPARE_CPU = 0.6;
+    private static final double QUIET = 0.6;
     private static final double FULL_HEAP = 0.7;
 
     private final BooleanSupplier leads;
@@ -42,7 +42,7 @@ public final class ActiveNode {
      * Takes this node's state.
      *
      * @param usedCpu the busy part of its processors
-     * @param usedHeap the part of its heap that a full collection has left
+     * @param usedHeap the part of its heap that the last collection of old objects has left
      */
     public synchronized void report(boolean isOldest, double usedCpu, double usedHeap) {
         cpu = usedCpu;
@@ -51,15 +51,21 @@ public final class ActiveNode {
         oldestFor = !isOldest ? 0 : led && !leadsNow ? -REST_REPORTS : oldestFor + 1;
         led = leadsNow;
 
-        boolean isShort = usedHeap > FULL_HEAP || (usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < SPARE_CPU);
-        shortFor = isShort ? shortFor + 1 : 0;
-        if (shortFor >= STEADY_REPORTS && spreadsFor == 0 && isOldest) {
+        boolean isShort = usedHeap > FULL_HEAP || (usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < QUIET);
+        shortFor = isShort && isOldest ? shortFor + 1 : 0;
+        if (shortFor >= STEADY_REPORTS && spreadsFor == 0) {
             LOG.info(
                     "the objects spread over all control nodes, because this one is short of {}",
                     usedHeap > FULL_HEAP ? "memory" : "processor time");
         }
-        boolean staysBusy = spreadsFor > 0 && Math.max(usedCpu, usedHeap) > BUSY_CPU / 2;
+        boolean staysBusy = spreadsFor > 0 && Math.max(usedCpu, usedHeap) > QUIET;
         spreadsFor = shortFor >= STEADY_REPORTS || staysBusy ? REST_REPORTS : Math.max(0, spreadsFor - 1);
+    }
+
+    /** A write waits for the disk of its entity's node, whoever leads. */
+    synchronized void diskIsSlow() {
+        spreadsFor = REST_REPORTS;
+        oldestFor = -REST_REPORTS;
     }
 
     /** Whether this node can take all shards. */

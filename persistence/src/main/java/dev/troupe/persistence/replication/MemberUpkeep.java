@@ -203,6 +203,7 @@ final class MemberUpkeep implements AutoCloseable {
         if (waited > scale.millis(HUNG_DISK_MILLIS).toMillis()) {
             member.host().restart("its disk has not stored the log for " + waited / 1000 + " s");
         } else if (waited > scale.millis(SLOW_DISK_MILLIS).toMillis() && changing.isDone()) {
+            standings.active().diskIsSlow();
             changing = handOver("its disk is slow");
         }
     }

@@ -35,11 +35,19 @@ class ActiveNodeTest {
     @Test
     void theShardsReturnAfterTenQuietMinutes() {
         pass(15, 1, 0);
-        pass(3600, 0.5, 0);
+        pass(3600, 0.7, 0);
         pass(595, 0.1, 0);
         assertThat(node.hasRoom()).isFalse();
         pass(5, 0.1, 0);
         assertThat(node.hasRoom()).isTrue();
+    }
+
+    @Test
+    void aNodeWithASlowDiskWantsNeitherAllShardsNorTheLead() {
+        node.diskIsSlow();
+        pass(60, 0, 0);
+        assertThat(node.hasRoom()).isFalse();
+        assertThat(node.wantsLead()).isFalse();
     }
 
     @Test

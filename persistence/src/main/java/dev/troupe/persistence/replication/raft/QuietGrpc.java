@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuietGrpc implements RpcType {
     /** For how long a commit waits for the next entry. The leader answers its clients meanwhile. */
-    private static final long LINGER_MILLIS = Long.getLong("linger", 3);
+    private static final long LINGER_MILLIS = 3;
 
     /** Ratis creates the transport from this name. */
     @Override
