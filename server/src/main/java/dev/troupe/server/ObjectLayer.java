@@ -112,9 +112,7 @@ public record ObjectLayer(
         LocalNodeLease lease = new LocalNodeLease(System::nanoTime);
         EntityLease entityLease = new EntityLease(lease);
         Persistence persistence = Persistence.get(system);
-        ChangeFeed feed = persistence.feed();
-        journal.require(JournalIdentity.of(feed));
-        LOG.info("journal loaded up to revision {}", feed.head());
+        ChangeFeed feed = checkedFeed(persistence, journal);
         network.follow(feed);
         Kinds kinds = CustomKinds.with(feed);
         // Controllers run beside entities and write through them, so they get their context afterwards.
@@ -131,10 +129,7 @@ public record ObjectLayer(
                 persistence.journal(),
                 persistence.feed()::head,
                 entityLease,
-                () -> persistence
-                        .group()
-                        .filter(group -> group.active().hasRoom())
-                        .isPresent(),
+                () -> gathersShards(persistence),
                 clock);
 
         QuotaCharges quotas = new QuotaCharges(system, clock);
@@ -163,6 +158,17 @@ public record ObjectLayer(
                 metrics,
                 adapters,
                 new CompletableFuture<>());
+    }
+
+    private static ChangeFeed checkedFeed(Persistence persistence, ExpectedJournal journal) throws IOException {
+        ChangeFeed feed = persistence.feed();
+        journal.require(JournalIdentity.of(feed));
+        LOG.info("journal loaded up to revision {}", feed.head());
+        return feed;
+    }
+
+    private static boolean gathersShards(Persistence persistence) {
+        return persistence.group().filter(group -> group.active().hasRoom()).isPresent();
     }
 
     private static ObjectClient stored(ObjectSharding entities, Persistence persistence, AccessControl access) {

@@ -322,11 +322,13 @@ class ITDatabaseCopies {
         Subprocess.run(
                 "sync", "--file-system", disk.resolve(ImagePaths.BTRFS_POOL).toString());
         Files.delete(disk.resolve("filler"));
-        nodes.unmount("n1", pod);
 
-        Path again = nodes.mount("n1", "next");
-        assertThat(again.resolve("rows")).hasBinaryContent(rows);
-        write(again.resolve("more"), 30);
+        // A process with mounts of its own can keep the failed file system alive for a moment.
+        Awaitility.await().pollInSameThread().ignoreExceptions().untilAsserted(() -> {
+            nodes.unmount("n1", pod);
+            write(nodes.mount("n1", pod).resolve("later"), 10);
+        });
+        assertThat(data.resolve("rows")).hasBinaryContent(rows);
         assertThat(look(nodes.copy("snapshot")).resolve("rows")).hasBinaryContent(rows);
     }
 

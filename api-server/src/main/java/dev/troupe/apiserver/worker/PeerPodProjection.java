@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.PodLifecycle;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
@@ -23,7 +22,7 @@ final class PeerPodProjection {
 
     static StoredObject ofNamespace(StoredObject namespace) {
         ObjectNode tree = reduced(namespace.tree(), "Namespace");
-        String keepLogs = TroupeAnnotations.value(namespace.metadata(), LogSearch.KEEP_ANNOTATION);
+        String keepLogs = namespace.metadata().setting(LogSearch.KEEP_ANNOTATION);
         if (keepLogs.equals("false")) {
             Json.child(Json.child(tree, "metadata"), "annotations").put(LogSearch.KEEP_ANNOTATION, keepLogs);
         }

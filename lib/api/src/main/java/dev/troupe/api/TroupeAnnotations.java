@@ -1,6 +1,5 @@
 package dev.troupe.api;
 
-import dev.troupe.api.view.ObjectMetaView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -55,8 +54,7 @@ public final class TroupeAnnotations {
     }
 
     /** The value as the table spells it, or the key's fallback if it is not understood; empty if there is none. */
-    public static String value(ObjectMetaView metadata, String key) {
-        String text = metadata.annotation(key);
+    public static String value(String key, String text) {
         return text.isEmpty()
                 ? ""
                 : parse(key, text).orElse(find(key).orElseThrow().fallback());

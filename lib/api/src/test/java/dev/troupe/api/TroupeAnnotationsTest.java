@@ -28,9 +28,7 @@ class TroupeAnnotationsTest {
         for (String text : texts.split(";", -1)) {
             ObjectNode object = Json.object();
             object.withObject("/metadata/annotations").put(key, text);
-            assertThat(TroupeAnnotations.value(ObjectMetaView.of(object), key))
-                    .as(text)
-                    .isEqualTo(value);
+            assertThat(ObjectMetaView.of(object).setting(key)).as(text).isEqualTo(value);
         }
     }
 

@@ -91,7 +91,7 @@ class ITUpgrade {
             kubectl.run("rollout", "status", "statefulset/db", "--timeout=150s");
             String sum = kubectl.run(
                     "exec", "db-0", "--", "sh", "-c", "head -c 10000000 /dev/urandom >>/data/rows; md5sum /data/rows");
-            troupe.run("volume", "move", "data-db-0", "--to", node);
+            troupe.run("volume", "move", "pvc/data-db-0", "--to", node);
             kubectl.run("wait", "pod/db-0", "--for=condition=Ready", "--timeout=150s");
             assertThat(kubectl.run("exec", "db-0", "--", "md5sum", "/data/rows"))
                     .isEqualTo(sum);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.ObjectHeader;
@@ -128,8 +127,7 @@ final class KeptPod {
             namespaceUid = object.header().uid();
             changed = true;
         }
-        boolean refuses = TroupeAnnotations.value(object.metadata(), LogSearch.KEEP_ANNOTATION)
-                .equals("false");
+        boolean refuses = object.metadata().setting(LogSearch.KEEP_ANNOTATION).equals("false");
         if (namespaceUid.equals(object.header().uid()) && refuses != optedOut) {
             optedOut = refuses;
             changed = true;

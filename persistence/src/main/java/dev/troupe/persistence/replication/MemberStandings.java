@@ -58,7 +58,9 @@ final class MemberStandings {
         this.active = new ActiveNode(
                 member.raft()::leads,
                 () -> heard.values().stream()
-                        .filter(last -> last.answers() && last.standing().serving() && last.standing().cpu() > 0)
+                        .filter(last -> last.answers()
+                                && last.standing().serving()
+                                && last.standing().cpu() > 0)
                         .mapToDouble(last -> last.standing().cpu())
                         .min()
                         .orElse(1));

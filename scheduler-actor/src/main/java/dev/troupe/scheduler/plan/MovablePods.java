@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
@@ -85,8 +84,7 @@ final class MovablePods {
                         && pod.priority() < CRITICAL_PRIORITY
                         // Its claims hold their devices until it has ended, so a new place cannot be foreseen.
                         && !PodResourceClaims.mayExist(pod.object())
-                        && !TroupeAnnotations.value(pod.object().metadata(), ANNOTATION)
-                                .equals("false")
+                        && !pod.object().metadata().setting(ANNOTATION).equals("false")
                         && pod.object().asPod().spec().volumes().stream()
                                 .allMatch(volume -> PORTABLE.contains(volume.type()))
                         && pod.claims().stream().allMatch(this::isPortable));

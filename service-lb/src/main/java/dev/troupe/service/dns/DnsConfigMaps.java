@@ -3,7 +3,6 @@ package dev.troupe.service.dns;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
@@ -70,7 +69,7 @@ public final class DnsConfigMaps {
     }
 
     private boolean isOurs(String name, JsonNode map) {
-        return switch (TroupeAnnotations.value(ObjectMetaView.of(map), ANNOTATION)) {
+        return switch (ObjectMetaView.of(map).setting(ANNOTATION)) {
             case "true" -> true;
             case "false" -> false;
             default ->

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.Warnings;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -15,6 +16,7 @@ import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.KeptVolume;
 import dev.troupe.protocol.volume.LocalVolumes;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
@@ -257,7 +259,11 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
             return bind(claim, match.get());
         }
         if (storageClass != null) {
-            writer.warn(claim, LocalVolumes.warnings(claim.object().view(), storageClass));
+            writer.warn(
+                    claim,
+                    Warnings.join(
+                            LocalVolumes.warnings(claim.object().view(), storageClass),
+                            SizeLimit.complaints(claim.object().metadata().annotation(SizeLimit.KEY))));
         }
         if (isNodeGone) {
             return writer.unselectNode(claim);

@@ -1,7 +1,6 @@
 package dev.troupe.storage.operation;
 
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.volume.VolumeContent;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -105,6 +104,6 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
     }
 
     private String restoresAll() {
-        return TroupeAnnotations.value(operation.object().metadata(), VolumeOperation.RESTORE_ALL);
+        return operation.object().metadata().setting(VolumeOperation.RESTORE_ALL);
     }
 }

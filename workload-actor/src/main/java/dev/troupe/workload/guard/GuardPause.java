@@ -3,7 +3,6 @@ package dev.troupe.workload.guard;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.gitops.Manager;
 import dev.troupe.protocol.gitops.Managers;
@@ -25,7 +24,7 @@ record GuardPause(Controller.Context context, GuardPorts ports) {
         ResourceKey namespace =
                 ResourceKey.clusterScoped(Resources.NAMESPACES, workload.key().namespace());
         return Stream.concat(Stream.of(workload), context.feed().find(namespace).stream())
-                .map(object -> TroupeAnnotations.value(object.metadata(), ANNOTATION))
+                .map(object -> object.metadata().setting(ANNOTATION))
                 .filter(value -> !value.isEmpty())
                 .limit(1)
                 .anyMatch("true"::equals);

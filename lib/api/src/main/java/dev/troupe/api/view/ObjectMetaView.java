@@ -3,6 +3,7 @@ package dev.troupe.api.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.TroupeAnnotations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,11 @@ public final class ObjectMetaView {
     /** The value of one annotation; empty without it. */
     public String annotation(String key) {
         return Json.text(tree.path("annotations"), key);
+    }
+
+    /** One of Troupe's annotations that users set, as {@link TroupeAnnotations#value} reads it. */
+    public String setting(String key) {
+        return TroupeAnnotations.value(key, annotation(key));
     }
 
     public List<String> finalizers() {

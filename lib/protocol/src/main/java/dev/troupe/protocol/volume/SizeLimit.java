@@ -1,6 +1,7 @@
 package dev.troupe.protocol.volume;
 
 import dev.troupe.api.TroupeAnnotations;
+import java.util.List;
 import java.util.Optional;
 
 /** How a node limits the size of volumes of the built-in provisioner. */
@@ -27,6 +28,14 @@ public enum SizeLimit {
     /** {@link #NONE} for an unknown or missing value. */
     public static SizeLimit of(String text) {
         return find(text).orElse(NONE);
+    }
+
+    /** A sentence if a claim has a value that is not understood. */
+    public static List<String> complaints(String text) {
+        return text.isEmpty() || find(text).isPresent()
+                ? List.of()
+                : List.of("the annotation " + KEY + ' '
+                        + TroupeAnnotations.find(KEY).orElseThrow().complaint(text));
     }
 
     /** Empty for an unknown or missing value. */

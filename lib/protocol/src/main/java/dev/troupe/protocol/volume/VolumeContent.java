@@ -1,7 +1,6 @@
 package dev.troupe.protocol.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +26,7 @@ public final class VolumeContent {
 
     /** What a PersistentVolume records; empty for nothing. */
     public static String of(JsonNode volume) {
-        return TroupeAnnotations.value(ObjectMetaView.of(volume), KEY);
+        return ObjectMetaView.of(volume).setting(KEY);
     }
 
     /** The annotation of a Node that reports a volume. Its value is the volume's name. */

@@ -26,7 +26,7 @@ public record GuardSetting(String value, @Nullable Duration window) {
 
     /** Whether the object opts out. */
     public static boolean isOff(StoredObject object) {
-        return TroupeAnnotations.value(object.metadata(), ANNOTATION).equals("false");
+        return object.metadata().setting(ANNOTATION).equals("false");
     }
 
     /** Empty if the value asks for no guard. */

@@ -6,7 +6,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.object.StoredObject;
@@ -46,7 +45,7 @@ public final class ReloadRules {
     /** @param reloaderRuns then Reloader's annotations are left to it */
     public ReloadRules(GuardedWorkload workload, boolean reloaderRuns) {
         ObjectMetaView metadata = workload.object().metadata();
-        this.restartsOnChange = TroupeAnnotations.value(metadata, ANNOTATION).equals("true");
+        this.restartsOnChange = metadata.setting(ANNOTATION).equals("true");
         this.own = metadata.annotations();
         Map<String, String> ofPods = ObjectMetaView.of(workload.template()).annotations();
         this.selecting = reloaderRuns ? Map.of() : SELECTING.stream().anyMatch(own::containsKey) ? own : ofPods;
