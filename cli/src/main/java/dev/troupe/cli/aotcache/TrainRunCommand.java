@@ -61,6 +61,7 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
         second.stop();
         workload.scheduling();
         TrainingLog.run(directory, directory.resolve("train-1/pki"));
+        new TrainingFailover().run();
         TrainingClasses.load(directory);
         node.stop();
         return 0;
