@@ -63,7 +63,7 @@ public final class Upkeep {
     private final Images images;
     private final BlobRoutes uploads;
 
-    /** What the archive is known to have. Forgotten each hour, in case somebody has emptied it. */
+    /** What the archive is known to have. Forgotten at each collection, in case somebody has emptied it. */
     private final Set<Blob> archived = ConcurrentHashMap.newKeySet();
 
     private interface Task {
@@ -92,7 +92,10 @@ public final class Upkeep {
         threads.scheduleWithFixedDelay(() -> attempt("discard", uploads::discardAbandoned), 1, 1, TimeUnit.MINUTES);
         threads.scheduleWithFixedDelay(() -> attempt("fetch", this::catchUp), 0, 1, TimeUnit.MINUTES);
         threads.scheduleWithFixedDelay(() -> attempt("back up", this::backUp), 1, 1, TimeUnit.MINUTES);
-        threads.scheduleWithFixedDelay(() -> attempt("collect", this::collect), 1, 60, TimeUnit.MINUTES);
+        long minutes = settings.keepUnused().isZero()
+                ? 60
+                : Math.clamp(settings.keepUnused().toMinutes(), 1, 60);
+        threads.scheduleWithFixedDelay(() -> attempt("collect", this::collect), 1, minutes, TimeUnit.MINUTES);
         end.thenRun(() -> {
             threads.shutdownNow();
             replicas.close();
