@@ -58,7 +58,7 @@ public final class JoinCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "1m",
             description = "How long to wait for a cluster that does not answer yet (default: ${DEFAULT-VALUE}).")
-    private String patience = "1m";
+    private String timeout = "1m";
 
     @Option(names = "--control-plane", description = "Makes the machine a control node; its token must allow that.")
     private boolean controlPlane;
@@ -97,7 +97,7 @@ public final class JoinCommand implements Callable<Integer> {
                 ServerAddress.parse(server),
                 BootstrapToken.parse(token),
                 hashes.stream().map(PublicKeyHash::new).collect(Collectors.toSet()),
-                TimeToLive.parse(patience));
+                TimeToLive.parse(timeout));
         List<Path> files = joining.files();
         if (!machine.passes(wanted, files)) {
             return 1;

@@ -36,10 +36,10 @@ final class JoinClient {
     private final ServerAddress server;
     private final BootstrapToken token;
     private final Set<PublicKeyHash> hashes;
-    private final Duration patience;
+    private final Duration timeout;
 
-    /** @param patience how long to retry while the cluster does not answer */
-    JoinClient(ServerAddress server, BootstrapToken token, Set<PublicKeyHash> hashes, Duration patience) {
+    /** @param timeout how long to retry while the cluster does not answer */
+    JoinClient(ServerAddress server, BootstrapToken token, Set<PublicKeyHash> hashes, Duration timeout) {
         if (hashes.isEmpty()) {
             throw new IllegalArgumentException(
                     "the identity of the cluster can only be verified with the hash of its CA;"
@@ -48,7 +48,7 @@ final class JoinClient {
         this.server = server;
         this.token = token;
         this.hashes = hashes;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** The cluster's response, and the CA that signed its certificate. */
@@ -65,7 +65,7 @@ final class JoinClient {
 
     /** @throws IOException if the cluster cannot be reached, is not the expected one, or refuses; with the reason */
     Admitted ask(JoinRequest request) throws IOException, InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         for (boolean first = true; ; first = false) {
             try {
                 return askOnce(request);
@@ -75,7 +75,7 @@ final class JoinClient {
                 }
                 if (first) {
                     System.out.println(
-                            "[discovery] " + Failures.text(e) + ". Trying again for " + patience.toSeconds() + " s");
+                            "[discovery] " + Failures.text(e) + ". Trying again for " + timeout.toSeconds() + " s");
                 }
                 Thread.sleep(BETWEEN_TRIES);
             }

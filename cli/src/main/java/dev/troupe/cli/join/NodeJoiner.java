@@ -37,17 +37,17 @@ public final class NodeJoiner {
     /**
      * @param server any control node, or their common address
      * @param hashes of the cluster's CA; one must match
-     * @param patience how long to retry while the cluster does not answer
+     * @param timeout how long to retry while the cluster does not answer
      */
     public NodeJoiner(
             NodeSettings.Machine machine,
             ServerAddress server,
             BootstrapToken token,
             Set<PublicKeyHash> hashes,
-            Duration patience) {
+            Duration timeout) {
         this.machine = machine;
         this.server = server;
-        this.client = new JoinClient(server, token, hashes, patience);
+        this.client = new JoinClient(server, token, hashes, timeout);
     }
 
     /** The files that will be written, for a dry run. */

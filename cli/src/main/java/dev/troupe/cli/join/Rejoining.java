@@ -107,7 +107,7 @@ public final class Rejoining {
      *
      * @return where the former journal is now
      */
-    public List<Path> run(ServerAddress server, BootstrapToken token, Duration patience, Instant now)
+    public List<Path> run(ServerAddress server, BootstrapToken token, Duration timeout, Instant now)
             throws IOException, InterruptedException {
         if (isControl()) {
             new Reset(layout).requireStopped();
@@ -119,7 +119,7 @@ public final class Rejoining {
                 ? SigningRequest.again(node.name(), identity.get())
                 : SigningRequest.create(node.name());
         String proof = machine.control() ? Pem.certificate(identity.get().certificate()) : "";
-        JoinClient.Admitted admitted = new JoinClient(server, token, hashes, patience)
+        JoinClient.Admitted admitted = new JoinClient(server, token, hashes, timeout)
                 .ask(new JoinRequest(node.name(), machine.roles(), List.of(node.address()), signing.pem(), proof));
         NodeCredentials admission = admitted.admission();
         if (!admission.podSubnet().equals(node.podSubnet())) {

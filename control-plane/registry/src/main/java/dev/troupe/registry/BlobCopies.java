@@ -115,7 +115,7 @@ final class BlobCopies {
             RestResponse answer = client(peer)
                     .request("PUT", PATH + blob)
                     .body(store.file(blob))
-                    .timeout(patience(Files.size(store.file(blob))))
+                    .timeout(timeout(Files.size(store.file(blob))))
                     .send();
             if (answer.status() != 201) {
                 throw new IOException(
@@ -147,7 +147,7 @@ final class BlobCopies {
         CompletableFuture<Void> read = new CompletableFuture<>();
         long size = answer.headers().firstValueAsLong("Content-Length").orElse(0);
         // The JDK's client has no time limit for a body, and the peer may lose power.
-        read.orTimeout(patience(size).toSeconds(), TimeUnit.SECONDS).exceptionally(_ -> {
+        read.orTimeout(timeout(size).toSeconds(), TimeUnit.SECONDS).exceptionally(_ -> {
             reader.interrupt();
             return null;
         });
@@ -162,7 +162,7 @@ final class BlobCopies {
         }
     }
 
-    private static Duration patience(long bytes) {
+    private static Duration timeout(long bytes) {
         return TIMEOUT.plusSeconds(bytes / MIN_BYTES_A_SECOND);
     }
 

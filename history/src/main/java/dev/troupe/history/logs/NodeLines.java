@@ -74,14 +74,14 @@ final class NodeLines implements Flow.Subscriber<ByteBuffer>, AutoCloseable {
     /**
      * The next line, which may be empty; null at the end.
      *
-     * @param patience for the first sign of life; afterwards the node may be silent three times as long
+     * @param timeout for the first sign of life; afterwards the node may be silent three times as long
      * @throws ExecutionException with the node's failure
      */
-    byte @Nullable [] next(Duration patience) throws ExecutionException, InterruptedException {
+    byte @Nullable [] next(Duration timeout) throws ExecutionException, InterruptedException {
         for (int end = position; ; end++) {
             if (end == text.length) {
                 end -= position;
-                if (!fill(patience)) {
+                if (!fill(timeout)) {
                     return null;
                 }
                 end--;
@@ -94,9 +94,9 @@ final class NodeLines implements Flow.Subscriber<ByteBuffer>, AutoCloseable {
     }
 
     @SuppressWarnings("ReferenceEquality") // END is a mark
-    private boolean fill(Duration patience) throws ExecutionException, InterruptedException {
+    private boolean fill(Duration timeout) throws ExecutionException, InterruptedException {
         long waited = System.nanoTime() - askedAt;
-        byte[] chunk = chunks.poll(patience.toNanos() * (answered ? 3 : 1) - waited, TimeUnit.NANOSECONDS);
+        byte[] chunk = chunks.poll(timeout.toNanos() * (answered ? 3 : 1) - waited, TimeUnit.NANOSECONDS);
         if (chunk == null) {
             throw new ExecutionException(new TimeoutException());
         }

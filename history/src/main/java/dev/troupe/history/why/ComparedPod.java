@@ -65,7 +65,7 @@ record ComparedPod(StoredObject object) {
         if (status.isFinished()) {
             return status.reason().isEmpty() && hasCrashed();
         }
-        return !isReady() || (isInCrashLoop() && readyUntil(now).compareTo(patience()) < 0);
+        return !isReady() || (isInCrashLoop() && readyUntil(now).compareTo(minReadyTime()) < 0);
     }
 
     boolean hasCrashed() {
@@ -73,7 +73,7 @@ record ComparedPod(StoredObject object) {
     }
 
     /** How long another pod must be ready to do clearly better than this one, which may be ready between its crashes. */
-    Duration patience() {
+    Duration minReadyTime() {
         Duration longest = ContainerRun.statuses(object)
                 // After a single restart, the run that has ended may have been the healthy one.
                 .filter(status -> isReady()

@@ -25,14 +25,14 @@ final class Lineage {
 
     private final RowSearch rows;
     private final Predicate<JournalEntry> visible;
-    private final Duration patience;
+    private final Duration minReadyTime;
     private final List<HealthyPeer> peers = new ArrayList<>();
     private long beginning;
 
     Lineage(RowSearch rows, Predicate<JournalEntry> visible, ComparedPod failing) {
         this.rows = rows;
         this.visible = visible;
-        this.patience = failing.patience();
+        this.minReadyTime = failing.minReadyTime();
         try {
             Optional<Numbered> last = rows.at(failing.object().revision());
             for (int pods = 0; pods < MAX_PODS && last.isPresent() && !findsProven(last.get()); pods++) {
@@ -102,7 +102,7 @@ final class Lineage {
 
     /** Also keeps the state, if it is healthy enough for a comparison. */
     private boolean isProven(ComparedPod pod, Duration ready, boolean failed) {
-        if (!pod.hasSucceeded() && ready.compareTo(patience) < 0) {
+        if (!pod.hasSucceeded() && ready.compareTo(minReadyTime) < 0) {
             return false;
         }
         boolean proven = pod.hasSucceeded() || !failed || ready.compareTo(ComparedPod.SETTLED) >= 0;

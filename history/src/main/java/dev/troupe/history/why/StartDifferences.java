@@ -143,10 +143,10 @@ final class StartDifferences {
 
     /** Those that started last come first: they are the likeliest to clear a change. */
     private static List<ComparedPod> healthy(List<ComparedPod> pods, ComparedPod failing, Instant now) {
-        Duration patience = failing.patience();
+        Duration minReadyTime = failing.minReadyTime();
         return pods.stream()
                 .filter(pod -> !pod.uid().equals(failing.uid()))
-                .filter(pod -> pod.hasSucceeded() || pod.readyUntil(now).compareTo(patience) >= 0)
+                .filter(pod -> pod.hasSucceeded() || pod.readyUntil(now).compareTo(minReadyTime) >= 0)
                 .map(pod -> Map.entry(pod, pod.lastStart()))
                 .sorted(Map.Entry.<ComparedPod, Instant>comparingByValue().reversed())
                 .map(Map.Entry::getKey)

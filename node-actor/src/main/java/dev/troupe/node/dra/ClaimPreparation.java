@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 final class ClaimPreparation {
     private final ClaimCheckpoint checkpoint;
     private final DraDrivers drivers;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** The uids of the claims on which a thread works. Guarded by this object. */
     private final Set<String> busy = new HashSet<>();
@@ -36,11 +36,11 @@ final class ClaimPreparation {
     /** Held from the search for conflicts until the claim is in the checkpoint. */
     private final Object admission = new Object();
 
-    /** @param patience how long a pod waits for the calls of other pods with the same claim */
-    ClaimPreparation(ClaimCheckpoint checkpoint, DraDrivers drivers, Duration patience) {
+    /** @param timeout how long a pod waits for the calls of other pods with the same claim */
+    ClaimPreparation(ClaimCheckpoint checkpoint, DraDrivers drivers, Duration timeout) {
         this.checkpoint = checkpoint;
         this.drivers = drivers;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void prepare(String pod, List<HeldClaim> wanted) throws IOException {
@@ -158,7 +158,7 @@ final class ClaimPreparation {
 
     private synchronized Set<String> lock(List<HeldClaim> claims) throws IOException {
         Set<String> uids = Set.copyOf(claims.stream().map(HeldClaim::uid).toList());
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (!Collections.disjoint(busy, uids)) {
             long left = end - System.nanoTime();
             if (left <= 0) {

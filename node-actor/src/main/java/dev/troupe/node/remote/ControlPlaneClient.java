@@ -240,7 +240,7 @@ public final class ControlPlaneClient implements AutoCloseable {
             server.close();
             current.compareAndSet(server, null);
             // Workers that have lost the same control node must not return in step.
-            long pause = RECONNECT.after(++failures).toNanos() * patience();
+            long pause = RECONNECT.after(++failures).toNanos() * timeoutFactor();
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(pause / 2, pause));
         }
     }
@@ -253,7 +253,7 @@ public final class ControlPlaneClient implements AutoCloseable {
         HttpResponse<InputStream> response = server.get(WorkerPaths.of(node, WorkerPaths.FEED) + "?atLeast="
                         + atLeast + servers.journalParameter() + seen.parameters() + '&'
                         + session.query(node, deltas))
-                .timeout(FIRST_WORD.multipliedBy(patience()))
+                .timeout(FIRST_WORD.multipliedBy(timeoutFactor()))
                 .streamInterruptibly();
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
@@ -317,15 +317,15 @@ public final class ControlPlaneClient implements AutoCloseable {
 
     /** The handshakes of a thousand workers take a control node several seconds. */
     private Duration connectTimeout() {
-        return CONNECT_TIMEOUT.plus(FIRST_WORD.multipliedBy(patience() - 1L));
+        return CONNECT_TIMEOUT.plus(FIRST_WORD.multipliedBy(timeoutFactor() - 1L));
     }
 
-    private int patience() {
+    private int timeoutFactor() {
         return Math.min(1 + feed.count(Resources.NODES) / NODES_A_STEP, MAX_TIMEOUT_FACTOR);
     }
 
     private void cutWhatIsSilent() {
-        if (!applying && System.nanoTime() - heardNanos > SILENCE_NANOS * patience()) {
+        if (!applying && System.nanoTime() - heardNanos > SILENCE_NANOS * timeoutFactor()) {
             connections().forEach(server -> {
                 LOG.info(
                         "control node {} does not respond, closing the connection",

@@ -154,9 +154,10 @@ public final class WorkerLease implements AutoCloseable {
         for (int i = 0; i < all.size() && !closed; i++) {
             String address = all.get(Math.floorMod(first + i, all.size()));
             if (!awaited.contains(address)) {
-                Duration patience = pace.beforeNextNode(connection(address).isConnected());
+                Duration responseTimeout =
+                        pace.beforeNextNode(connection(address).isConnected());
                 ask(first + i, address);
-                if (await(lease.now() + patience.toNanos(), address)) {
+                if (await(lease.now() + responseTimeout.toNanos(), address)) {
                     return;
                 }
             }

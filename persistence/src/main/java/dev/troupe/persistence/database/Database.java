@@ -144,8 +144,8 @@ public final class Database implements AutoCloseable {
      *
      * @throws SQLException if it does not answer in time, or is not suitable
      */
-    public void migrate(Duration patience) throws SQLException {
-        ElasticDeadline deadline = ElasticDeadline.after(patience);
+    public void migrate(Duration timeout) throws SQLException {
+        ElasticDeadline deadline = ElasticDeadline.after(timeout);
         while (true) {
             try {
                 ask();
@@ -153,7 +153,7 @@ public final class Database implements AutoCloseable {
             } catch (SQLException e) {
                 if (deadline.hasPassed()) {
                     throw new SQLException(
-                            "the database did not answer within " + patience + ": " + address.get() + ": "
+                            "the database did not answer within " + timeout + ": " + address.get() + ": "
                                     + Failures.text(e),
                             e);
                 }

@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 final class OpenConnections {
     private static final Logger LOG = LoggerFactory.getLogger(OpenConnections.class);
 
-    private final Duration patience;
+    private final Duration timeout;
     private final Set<PgConnection> all = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param patience how long a running machine may take to accept a connection
+     * @param timeout how long a running machine may take to accept a connection
      */
-    OpenConnections(Duration patience) {
-        this.patience = patience;
+    OpenConnections(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** Records the connection until it is closed. */
@@ -59,7 +59,7 @@ final class OpenConnections {
     private boolean accepts(HostSpec server) {
         try (Socket socket = new Socket()) {
             socket.connect(
-                    new InetSocketAddress(server.getHost(), server.getPort()), Math.toIntExact(patience.toMillis()));
+                    new InetSocketAddress(server.getHost(), server.getPort()), Math.toIntExact(timeout.toMillis()));
             return true;
         } catch (IOException e) {
             return false;

@@ -8,10 +8,10 @@ import java.time.Duration;
  *
  * @param windowRows the number of recent rows from which watches can resume
  * @param windowBytes the maximum size of these rows in bytes
- * @param holePatience how long to wait for a missing row before it is read from the database
+ * @param holeTimeout how long to wait for a missing row before it is read from the database
  * @param pushMaxBytes the maximum size of a message to another node; the receiver reads larger rows from the database
  */
-public record FeedSettings(int windowRows, long windowBytes, Duration holePatience, int pushMaxBytes) {
+public record FeedSettings(int windowRows, long windowBytes, Duration holeTimeout, int pushMaxBytes) {
 
     /** @param config the section {@code troupe.persistence.feed} */
     public static FeedSettings from(Config config) {

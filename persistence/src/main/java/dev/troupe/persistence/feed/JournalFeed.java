@@ -55,7 +55,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     private final ForgottenNames forgotten;
     private final Executor readers;
     private volatile Supplier<CompletableFuture<Long>> committedHead;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final AtomicLong announced = new AtomicLong();
     private final Thread thread;
@@ -89,7 +89,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         this.forgotten = forgotten;
         this.readers = readers;
         this.committedHead = new RevisionReader(reader, readers)::committedHead;
-        this.patienceNanos = settings.holePatience().toNanos();
+        this.timeoutNanos = settings.holeTimeout().toNanos();
         this.thread = Thread.ofPlatform().daemon().name("troupe-feed").unstarted(this::run);
     }
 
@@ -268,7 +268,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         if (holeAt == NO_HOLE || reading) {
             return tasks.take();
         }
-        return tasks.poll(patienceNanos - (System.nanoTime() - holeSince), TimeUnit.NANOSECONDS);
+        return tasks.poll(timeoutNanos - (System.nanoTime() - holeSince), TimeUnit.NANOSECONDS);
     }
 
     private void accept(List<CommittedRow> rows) {
@@ -306,7 +306,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
             holeAt = sequencer.applied();
             holeSince = now;
         }
-        boolean due = now - holeSince >= patienceNanos || sequencer.applied() < urgentUpTo;
+        boolean due = now - holeSince >= timeoutNanos || sequencer.applied() < urgentUpTo;
         if (due && !reading) {
             reading = true;
             long after = sequencer.applied();

@@ -29,7 +29,7 @@ final class ReadBarrier {
 
     private final LocalMember member;
     private final Duration roundTimeout;
-    private final Duration patience;
+    private final Duration timeout;
     private List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private boolean running;
     private volatile CompletableFuture<Map<String, ReadIndex>> asking = new CompletableFuture<>();
@@ -45,7 +45,7 @@ final class ReadBarrier {
     ReadBarrier(LocalMember member) {
         this.member = member;
         this.roundTimeout = member.settings().scale().millis(ROUND_MILLIS);
-        this.patience = member.settings().scale().millis(ReplicatedStore.TIMEOUT_MILLIS);
+        this.timeout = member.settings().scale().millis(ReplicatedStore.TIMEOUT_MILLIS);
         member.questions().answer(TOPIC, _ -> readIndex());
         member.onNewLeader(() -> asking.complete(Map.of())); // the former one may never answer
     }
@@ -73,8 +73,8 @@ final class ReadBarrier {
         CompletableFuture<Long> index = new CompletableFuture<>();
         after.whenComplete((_, _) -> enter(index));
         MemberClock clock = member.clock();
-        CompletableFuture<Void> applied = clock.orTimeout(index, patience).thenCompose(member.applied()::await);
-        return clock.orTimeout(applied, patience)
+        CompletableFuture<Void> applied = clock.orTimeout(index, timeout).thenCompose(member.applied()::await);
+        return clock.orTimeout(applied, timeout)
                 .handleAsync(
                         (_, failure) -> {
                             if (failure != null) {

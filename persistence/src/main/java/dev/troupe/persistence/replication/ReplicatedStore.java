@@ -32,7 +32,7 @@ final class ReplicatedStore implements BatchStore {
     private final Proposer proposer;
     private final MemberClock clock;
     private final RowCipher cipher;
-    private final Duration patience;
+    private final Duration timeout;
     private final BooleanSupplier leaderless;
 
     /** The batch whose writes have failed as undecided. It is still sent, and may be stored later. */
@@ -43,7 +43,7 @@ final class ReplicatedStore implements BatchStore {
         this.proposer = member.proposer();
         this.clock = member.clock();
         this.cipher = member.host().cipher();
-        this.patience = member.settings().scale().millis(TIMEOUT_MILLIS);
+        this.timeout = member.settings().scale().millis(TIMEOUT_MILLIS);
         this.leaderless = leaderless;
     }
 
@@ -110,7 +110,7 @@ final class ReplicatedStore implements BatchStore {
                 rows.stream().flatMap(List::stream).mapToLong(LogRow::bytes).sum();
         AppliedEntry applied;
         try {
-            applied = clock.get(open, patience.toNanos() * (1 + bytes / BYTES_PER_TIMEOUT));
+            applied = clock.get(open, timeout.toNanos() * (1 + bytes / BYTES_PER_TIMEOUT));
         } catch (TimeoutException | ExecutionException late) {
             overdue = open;
             WriteJob.fail(jobs, unavailable(true));

@@ -59,7 +59,7 @@ final class NameTrial {
     }
 
     /** Compacts, restarts all nodes and checks the names. Then each free one must take an object that can be changed. */
-    List<Violation> restartAndCheck(Duration patience) throws InterruptedException {
+    List<Violation> restartAndCheck(Duration timeout) throws InterruptedException {
         try (Connection connection = cluster.connect(0)) {
             compact(connection);
         }
@@ -68,12 +68,12 @@ final class NameTrial {
         try (Connection connection = cluster.connect(0)) {
             for (String name : states.certain()) {
                 if (violations.isEmpty() && states.value(name).equals(NameStates.ABSENT)) {
-                    reuse(connection, name, patience).ifPresent(violations::add);
+                    reuse(connection, name, timeout).ifPresent(violations::add);
                 }
             }
             if (violations.isEmpty()) {
                 violations.addAll(checkLists());
-                verify(connection, patience).ifPresent(violations::add);
+                verify(connection, timeout).ifPresent(violations::add);
             }
             connection.delete(NAMESPACES + '/' + objects.namespace());
         }
@@ -104,12 +104,12 @@ final class NameTrial {
         return violations;
     }
 
-    private Optional<Violation> reuse(Connection connection, String name, Duration patience)
+    private Optional<Violation> reuse(Connection connection, String name, Duration timeout)
             throws InterruptedException {
         connection.create(objects.collection(), ConfigMaps.body(name, "again"));
         String body = ConfigMaps.body(name, "changed");
         Optional<Reply> reply =
-                repeat(() -> connection.send("PUT", objects.path(name), "application/json", body), patience);
+                repeat(() -> connection.send("PUT", objects.path(name), "application/json", body), timeout);
         if (reply.filter(Reply::isDone).isEmpty()) {
             return Optional.of(new Violation("an acknowledged object can be changed", name + " gets " + reply));
         }
@@ -119,8 +119,8 @@ final class NameTrial {
     }
 
     /** The response has a line for each difference, and one with their number. */
-    private static Optional<Violation> verify(Connection connection, Duration patience) throws InterruptedException {
-        Optional<Reply> reply = repeat(() -> connection.get("/troupe/verify", patience), patience);
+    private static Optional<Violation> verify(Connection connection, Duration timeout) throws InterruptedException {
+        Optional<Reply> reply = repeat(() -> connection.get("/troupe/verify", timeout), timeout);
         boolean whole = reply.filter(Reply::isDone)
                 .filter(done -> done.body().lines().count() == 1)
                 .filter(done -> done.json().path("differences").asInt(-1) == 0)
@@ -134,8 +134,8 @@ final class NameTrial {
     }
 
     /** The first success, or the last response. */
-    private static Optional<Reply> repeat(Request request, Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    private static Optional<Reply> repeat(Request request, Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<Reply> reply = request.send();
             if (reply.filter(Reply::isDone).isPresent() || System.nanoTime() > end) {

@@ -134,12 +134,12 @@ final class RecordingPods {
     /**
      * Waits until every Job is complete and the sets have all their pods, then checks what they have done.
      *
-     * @param patience for each of them
+     * @param timeout for each of them
      */
-    List<Violation> settle(Duration patience) throws InterruptedException {
+    List<Violation> settle(Duration timeout) throws InterruptedException {
         List<Violation> violations = new ArrayList<>();
         try (Connection connection = cluster.connect(0)) {
-            long end = System.nanoTime() + patience.toNanos();
+            long end = System.nanoTime() + timeout.toNanos();
             while (!areComplete(connection.read(jobs()))) {
                 if (System.nanoTime() > end) {
                     return List.of(
@@ -157,10 +157,10 @@ final class RecordingPods {
             converge(
                             connection,
                             statefulSets() + "/db",
-                            patience,
+                            timeout,
                             set -> set.path("readyReplicas").asInt() == ORDINALS)
                     .ifPresent(violations::add);
-            converge(connection, daemonSets() + "/agent", patience, RecordingPods::isComplete)
+            converge(connection, daemonSets() + "/agent", timeout, RecordingPods::isComplete)
                     .ifPresent(violations::add);
         }
         violations.addAll(PodLife.check("one pod of each ordinal", lives()));
@@ -175,9 +175,9 @@ final class RecordingPods {
 
     /** @param complete whether the set has all its pods, by its status */
     private static Optional<Violation> converge(
-            Connection connection, String path, Duration patience, Predicate<JsonNode> complete)
+            Connection connection, String path, Duration timeout, Predicate<JsonNode> complete)
             throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         JsonNode status = connection.read(path).path("status");
         while (!complete.test(status)) {
             if (System.nanoTime() > end) {

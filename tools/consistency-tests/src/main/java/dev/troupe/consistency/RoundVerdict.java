@@ -31,8 +31,8 @@ final class RoundVerdict {
         this.history = history;
     }
 
-    /** @param patience for events that the watches have not received yet */
-    List<Violation> of(List<String> registers, List<WatchClient> followers, Duration patience)
+    /** @param timeout for events that the watches have not received yet */
+    List<Violation> of(List<String> registers, List<WatchClient> followers, Duration timeout)
             throws InterruptedException {
         List<Violation> violations = new ArrayList<>();
         for (URI server : cluster.servers()) {
@@ -50,7 +50,7 @@ final class RoundVerdict {
             Linearizability.check(register, TestNamespace.INITIAL, operations).ifPresent(violations::add);
             violations.addAll(RegisterRevisions.check(register, operations));
         });
-        violations.addAll(followers(followers, last(), patience));
+        violations.addAll(followers(followers, last(), timeout));
         return violations;
     }
 
@@ -65,12 +65,12 @@ final class RoundVerdict {
         }
     }
 
-    private List<Violation> followers(List<WatchClient> followers, long last, Duration patience)
+    private List<Violation> followers(List<WatchClient> followers, long last, Duration timeout)
             throws InterruptedException {
         List<Violation> violations = new ArrayList<>();
         List<Seen> first = List.of();
         for (WatchClient follower : followers) {
-            if (!follower.await(last, patience.toMillis())) {
+            if (!follower.await(last, timeout.toMillis())) {
                 violations.add(new Violation(
                         "every event comes", follower.name() + " is at " + follower.last() + ", not at " + last));
             }

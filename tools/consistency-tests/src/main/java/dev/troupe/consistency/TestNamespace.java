@@ -71,8 +71,8 @@ final class TestNamespace {
     }
 
     /** Waits until every ReplicaSet has exactly its number of pods, all Running; after that it must never have more. */
-    List<Violation> settle(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    List<Violation> settle(Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         try (Connection connection = cluster.connect(0)) {
             List<ReplicaCount> counts = counts(connection);
             while (!ReplicaCount.converged(counts, desired(connection))) {

@@ -40,14 +40,14 @@ final class WidgetTrial implements AutoCloseable {
      * Waits until the operator has nothing to do, and checks the result. Then deletes all Widgets, because without their
      * operator they would keep their namespace for ever, and waits until nothing is left.
      *
-     * @param patience for each of the two
+     * @param timeout for each of the two
      */
-    List<Violation> settle(Duration patience) throws InterruptedException {
+    List<Violation> settle(Duration timeout) throws InterruptedException {
         List<Violation> violations;
         try (Connection connection = cluster.connect(0)) {
-            violations = new ArrayList<>(await(connection, patience, false));
+            violations = new ArrayList<>(await(connection, timeout, false));
             if (violations.isEmpty()) {
-                violations.addAll(await(connection, patience, true));
+                violations.addAll(await(connection, timeout, true));
             }
         }
         List<Reign> reigns =
@@ -59,9 +59,9 @@ final class WidgetTrial implements AutoCloseable {
         return violations;
     }
 
-    private List<Violation> await(Connection connection, Duration patience, boolean deletes)
+    private List<Violation> await(Connection connection, Duration timeout, boolean deletes)
             throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             if (deletes) {
                 connection.send("DELETE", widgets.collection());

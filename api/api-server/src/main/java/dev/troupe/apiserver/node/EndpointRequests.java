@@ -36,13 +36,13 @@ final class EndpointRequests {
      * Sends a GET on a connection of its own, which the caller closes. Fails with the node's error, or in
      * kube-apiserver's wording if the node cannot be reached.
      *
-     * @param patience how long a node that has accepted the request may take to start its response
+     * @param timeout how long a node that has accepted the request may take to start its response
      */
-    Future<HttpClientResponse> get(StreamTarget.Node target, Duration patience) {
-        return request(HttpMethod.GET, target, patience);
+    Future<HttpClientResponse> get(StreamTarget.Node target, Duration timeout) {
+        return request(HttpMethod.GET, target, timeout);
     }
 
-    private Future<HttpClientResponse> request(HttpMethod method, StreamTarget.Node target, Duration patience) {
+    private Future<HttpClientResponse> request(HttpMethod method, StreamTarget.Node target, Duration timeout) {
         HttpConnectOptions node = new HttpConnectOptions()
                 .setHost(target.host())
                 .setPort(target.port())
@@ -57,25 +57,25 @@ final class EndpointRequests {
         return client.connect(node)
                 .compose(connection -> NodePeer.check(connection.sslSession(), target.name())
                         .compose(known -> connection.request(request))
-                        .compose(prepared -> send(prepared, patience))
+                        .compose(prepared -> send(prepared, timeout))
                         .onFailure(failure -> connection.close()))
                 .recover(failure -> Future.failedFuture(unreachable(target, failure)))
                 .compose(EndpointRequests::checked);
     }
 
     /** As {@link #get}, with the complete body. */
-    Future<Buffer> body(StreamTarget.Node target, Duration patience) {
-        return body(HttpMethod.GET, target, patience);
+    Future<Buffer> body(StreamTarget.Node target, Duration timeout) {
+        return body(HttpMethod.GET, target, timeout);
     }
 
-    Future<Buffer> body(HttpMethod method, StreamTarget.Node target, Duration patience) {
-        return request(method, target, patience)
+    Future<Buffer> body(HttpMethod method, StreamTarget.Node target, Duration timeout) {
+        return request(method, target, timeout)
                 .compose(response -> response.body()
                         .eventually(() -> response.request().connection().close()));
     }
 
-    private Future<HttpClientResponse> send(HttpClientRequest request, Duration patience) {
-        long timer = vertx.setTimer(patience.toMillis(), late -> request.reset());
+    private Future<HttpClientResponse> send(HttpClientRequest request, Duration timeout) {
+        long timer = vertx.setTimer(timeout.toMillis(), late -> request.reset());
         return request.send().onComplete(answered -> vertx.cancelTimer(timer));
     }
 

@@ -54,11 +54,11 @@ public final class WriteParameters {
                 manager.isEmpty() ? managerOf(userAgent) : manager,
                 force,
                 validation,
-                now.plus(patience(query)));
+                now.plus(timeout(query)));
     }
 
     /** The client's timeout, limited by the server's. */
-    private static Duration patience(Query query) {
+    private static Duration timeout(Query query) {
         Duration asked = RequestTimeout.of(query);
         return asked.isPositive() && asked.compareTo(MAX_TIMEOUT) < 0 ? asked : MAX_TIMEOUT;
     }

@@ -12,7 +12,7 @@ interface Breakage {
     void repair();
 
     /** Waits until everything that was hit works again; otherwise returns the problem. */
-    Optional<String> awaitRecovery(Duration patience) throws InterruptedException;
+    Optional<String> awaitRecovery(Duration timeout) throws InterruptedException;
 
     /** Breaks things. */
     @FunctionalInterface

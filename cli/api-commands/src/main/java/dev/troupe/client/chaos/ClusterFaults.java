@@ -56,9 +56,9 @@ final class ClusterFaults implements Breakage.Cause {
         }
 
         @Override
-        public Optional<String> awaitRecovery(Duration patience) throws InterruptedException {
+        public Optional<String> awaitRecovery(Duration timeout) throws InterruptedException {
             try (ClusterHealth health = new ClusterHealth(List.of(cluster.connect()), nodes, objects, history)) {
-                return health.await(patience);
+                return health.await(timeout);
             }
         }
     }
@@ -116,8 +116,8 @@ final class ClusterFaults implements Breakage.Cause {
         public void repair() {}
 
         @Override
-        public Optional<String> awaitRecovery(Duration patience) throws InterruptedException {
-            long end = System.nanoTime() + patience.toNanos();
+        public Optional<String> awaitRecovery(Duration timeout) throws InterruptedException {
+            long end = System.nanoTime() + timeout.toNanos();
             try (Connection connection = cluster.connect()) {
                 while (!PodSelection.isReplaced(connection.read(ClusterUnderChaos.path(target)), before, hit)) {
                     if (System.nanoTime() > end) {

@@ -20,7 +20,7 @@ final class ScenarioRun {
     private final DamageLimits limits;
     private final Breakage.Cause cause;
     private final Supplier<Set<String>> down;
-    private final Duration patience;
+    private final Duration timeout;
     private final RunProgress progress;
     private final List<ScheduledFault> active = new ArrayList<>();
     private final long start = System.nanoTime();
@@ -29,19 +29,19 @@ final class ScenarioRun {
      * Creates a run, whose time begins now.
      *
      * @param down the nodes that are not Ready at the moment
-     * @param patience for the recovery of each fault, and for room under the limits
+     * @param timeout for the recovery of each fault, and for room under the limits
      * @param progress receives what happens, and can stop the run
      */
     ScenarioRun(
             DamageLimits limits,
             Breakage.Cause cause,
             Supplier<Set<String>> down,
-            Duration patience,
+            Duration timeout,
             RunProgress progress) {
         this.limits = limits;
         this.cause = cause;
         this.down = down;
-        this.patience = patience;
+        this.timeout = timeout;
         this.progress = progress;
     }
 
@@ -97,7 +97,7 @@ final class ScenarioRun {
         String problem = "";
         try {
             breakage.repair();
-            problem = breakage.awaitRecovery(patience).orElse("");
+            problem = breakage.awaitRecovery(timeout).orElse("");
         } catch (RuntimeException failed) {
             problem = "cannot be repaired: " + Failures.text(failed);
         }
@@ -111,7 +111,7 @@ final class ScenarioRun {
         Duration since = now();
         while (true) {
             Optional<String> tooMuch = tryEnter(fault, down.get());
-            if (tooMuch.isEmpty() || now().minus(since).compareTo(patience) > 0) {
+            if (tooMuch.isEmpty() || now().minus(since).compareTo(timeout) > 0) {
                 return tooMuch;
             }
             if (progress.isStoppedWithin(Duration.ofMillis(LOOK_EVERY_MILLIS))) {

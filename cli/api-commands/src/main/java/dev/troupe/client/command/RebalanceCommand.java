@@ -43,7 +43,7 @@ public final class RebalanceCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "5m",
             description = "How long one replacement may take to become Ready (default: ${DEFAULT-VALUE}).")
-    private String patience = "5m";
+    private String timeout = "5m";
 
     @Option(
             names = "--weight",
@@ -53,7 +53,7 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Duration limit = TimeToLive.parse(patience);
+        Duration limit = TimeToLive.parse(timeout);
         if (!limit.isPositive()) {
             throw new IllegalArgumentException("--timeout must be more than 0");
         }

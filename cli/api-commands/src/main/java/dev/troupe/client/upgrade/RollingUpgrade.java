@@ -30,7 +30,7 @@ public final class RollingUpgrade {
     private final UpgradeOrder order;
     private final UpgradeProgress progress;
     private final UpgradeHealth health;
-    private final Duration patience;
+    private final Duration stepTimeout;
     private final Duration longestRestart;
 
     /** The nodes that have reached the goal, in this run or before. */
@@ -43,7 +43,7 @@ public final class RollingUpgrade {
         this.progress = progress;
         this.health = new UpgradeHealth(cluster);
         Duration timeout = Duration.ofSeconds(order.timeoutSeconds());
-        this.patience = Collections.min(List.of(TIMEOUT, timeout));
+        this.stepTimeout = Collections.min(List.of(TIMEOUT, timeout));
         this.longestRestart = timeout.multipliedBy(2).plus(TIMEOUT); // there and back
     }
 
@@ -75,13 +75,13 @@ public final class RollingUpgrade {
 
     /** Control nodes come first, because they migrate the database; their leader last, so that it changes only once. */
     private List<Node> inOrder(List<String> names) throws IOException {
-        List<Node> all = progress.await(patience, cluster::nodes);
+        List<Node> all = progress.await(stepTimeout, cluster::nodes);
         for (String name : names) {
             if (all.stream().noneMatch(node -> node.name().equals(name))) {
                 throw new IOException("there is no node " + name);
             }
         }
-        String leader = progress.await(patience, cluster::journal)
+        String leader = progress.await(stepTimeout, cluster::journal)
                 .flatMap(JournalMembers::leader)
                 .orElse("");
         return all.stream()
@@ -95,7 +95,7 @@ public final class RollingUpgrade {
     /** Finds what would stop the upgrade half-way, before it changes anything. */
     private void survey(String node) throws IOException {
         try {
-            UpgradeStatus status = progress.await(patience, () -> status(node));
+            UpgradeStatus status = progress.await(stepTimeout, () -> status(node));
             if (isThere(status) || status.busy()) {
                 return;
             }
@@ -158,7 +158,7 @@ public final class RollingUpgrade {
     /** A rollback may be the cure for an unhealthy cluster, so it does not ask. */
     private void awaitWell(Node node) throws IOException {
         if (!order.rollback()) {
-            progress.await(patience, () -> {
+            progress.await(stepTimeout, () -> {
                 requireWell(node);
                 return true;
             });
@@ -229,7 +229,7 @@ public final class RollingUpgrade {
     /** The preparation takes its time, so the cluster is checked right before the restart. */
     private void proceed(Node node, Job job) throws IOException {
         try {
-            progress.await(patience, () -> {
+            progress.await(stepTimeout, () -> {
                 if (!order.rollback()) {
                     requireWell(node);
                 }

@@ -160,7 +160,7 @@ final class S3Store implements Store {
 
     @Override
     public void put(String name, Path content) throws IOException {
-        Duration patience = Duration.ofMillis(SILENCE_MILLIS).plusSeconds(Files.size(content) / SLOWEST_BYTES_A_SECOND);
+        Duration timeout = Duration.ofMillis(SILENCE_MILLIS).plusSeconds(Files.size(content) / SLOWEST_BYTES_A_SECOND);
         String checksum = Md5Utils.md5AsBase64(content.toFile());
         call(
                 "write to",
@@ -168,7 +168,7 @@ final class S3Store implements Store {
                         request -> request.bucket(address.bucket())
                                 .key(address.prefix() + name)
                                 .contentMD5(checksum)
-                                .overrideConfiguration(own -> own.apiCallAttemptTimeout(patience)),
+                                .overrideConfiguration(own -> own.apiCallAttemptTimeout(timeout)),
                         RequestBody.fromFile(content)));
     }
 

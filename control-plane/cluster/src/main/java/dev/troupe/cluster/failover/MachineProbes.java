@@ -129,12 +129,12 @@ public final class MachineProbes {
     }
 
     /** The silence after which a node is given up. A kernel answers under any load. */
-    public Duration patience(boolean machineIsGone) {
-        return machineIsGone ? scale.millis(LOST_MILLIS) : patienceWithJvm(1);
+    public Duration timeout(boolean machineIsGone) {
+        return machineIsGone ? scale.millis(LOST_MILLIS) : timeoutWithJvm(1);
     }
 
     /** The silence after which a JVM is given up whose machine answers, if it deserves this many times the usual one. */
-    Duration patienceWithJvm(double deserved) {
+    Duration timeoutWithJvm(double deserved) {
         return scale.millis((long) (PAUSED_MILLIS * Math.max(deserved, stretch.factor())));
     }
 

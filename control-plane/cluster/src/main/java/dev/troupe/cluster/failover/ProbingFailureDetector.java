@@ -101,13 +101,13 @@ public final class ProbingFailureDetector implements FailureDetector, FailureDet
         lookedAt = now;
         long silence = now - silentSince;
         if (silence >= silent) {
-            int patience = probes.wasWronglySuspected(address) ? 2 : 1;
+            int factor = probes.wasWronglySuspected(address) ? 2 : 1;
             givenUp |= switch (probes.ask(address)) {
                 case REFUSED -> true;
-                case NONE -> silence >= patience * probes.patience(true).toNanos();
+                case NONE -> silence >= factor * probes.timeout(true).toNanos();
                 case ACCEPTED, PENDING ->
                     silence
-                            >= probes.patienceWithJvm(Math.max(patience, lateness.factor()))
+                            >= probes.timeoutWithJvm(Math.max(factor, lateness.factor()))
                                     .toNanos();
             };
         }

@@ -11,10 +11,10 @@ import java.time.Duration;
  * @param renewInterval the interval of renewals
  * @param margin how long after the end of a lease its node has certainly stopped what may run only once
  * @param restartGrace how long a node may be away after an orderly shutdown before its pods are replaced
- * @param workerPatience a worker is lost after this time without a heartbeat
+ * @param workerTimeout a worker is lost after this time without a heartbeat
  */
 public record LeaseSettings(
-        Duration duration, Duration renewInterval, Duration margin, Duration restartGrace, Duration workerPatience) {
+        Duration duration, Duration renewInterval, Duration margin, Duration restartGrace, Duration workerTimeout) {
 
     /** The duration of a fence after its last repetition: the lease, the margin, and time to replace the pods. */
     public Duration fenceLasting() {
@@ -45,8 +45,8 @@ public record LeaseSettings(
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(3750);
 
     /** False if an administrator has given workers more time than the default, which probes must not shorten. */
-    public boolean hasUsualPatience() {
-        return workerPatience.compareTo(DEFAULT_TIMEOUT) <= 0;
+    public boolean hasUsualTimeout() {
+        return workerTimeout.compareTo(DEFAULT_TIMEOUT) <= 0;
     }
 
     /** @param root the whole configuration */

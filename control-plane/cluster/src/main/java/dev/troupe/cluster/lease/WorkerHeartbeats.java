@@ -113,10 +113,10 @@ public final class WorkerHeartbeats {
     /**
      * The reachability of a worker; empty for a node without worker heartbeats.
      *
-     * @param patience a worker is lost after this time without a heartbeat
+     * @param timeout a worker is lost after this time without a heartbeat
      * @param restartGrace how long a worker may be away after an orderly shutdown
      */
-    public Optional<NodeReachability> presence(String node, Duration patience, Duration restartGrace) {
+    public Optional<NodeReachability> presence(String node, Duration timeout, Duration restartGrace) {
         Sighting sighting = byNode.get(node);
         if (sighting == null) {
             return Optional.empty();
@@ -126,9 +126,9 @@ public final class WorkerHeartbeats {
         if (sighting.left()) {
             return Optional.of(unexcused < restartGrace.toNanos() ? NodeReachability.AWAY : NodeReachability.LOST);
         }
-        if (silent < patience.toNanos()) {
+        if (silent < timeout.toNanos()) {
             return Optional.of(NodeReachability.HERE);
         }
-        return Optional.of(unexcused < patience.toNanos() ? NodeReachability.UNKNOWN : NodeReachability.LOST);
+        return Optional.of(unexcused < timeout.toNanos() ? NodeReachability.UNKNOWN : NodeReachability.LOST);
     }
 }

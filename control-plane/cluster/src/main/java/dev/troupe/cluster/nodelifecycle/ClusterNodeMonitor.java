@@ -178,7 +178,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
         if (MemberDepartures.isMember(node, cluster.state())) {
             return reachability(node) == NodeReachability.HERE
                     ? Optional.empty()
-                    : Optional.of(settings.workerPatience());
+                    : Optional.of(settings.workerTimeout());
         }
         return workers.silence(node)
                 .or(() -> Optional.of(departures.absence(node, clock.instant())))

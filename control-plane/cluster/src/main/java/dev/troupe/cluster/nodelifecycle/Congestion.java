@@ -73,7 +73,7 @@ final class Congestion {
 
     Congestion(WorkerHeartbeats heartbeats, LeaseSettings settings, LongSupplier nanoTime) {
         this.heartbeats = heartbeats;
-        this.overdueAfter = settings.workerPatience().dividedBy(3);
+        this.overdueAfter = settings.workerTimeout().dividedBy(3);
         this.nanoTime = nanoTime;
         this.begun = nanoTime.getAsLong();
     }
@@ -130,7 +130,7 @@ final class Congestion {
     }
 
     /**
-     * The time that every worker gets beyond its usual patience. It includes the delay with which the slowest workers
+     * The time that every worker gets beyond its usual timeout. It includes the delay with which the slowest workers
      * become silent, so that the brake has seen a whole outage before its first worker is lost.
      */
     Duration allowance() {

@@ -67,7 +67,7 @@ final class WorkerReachability {
     Duration suspiciousSilence() {
         return probing.getAsBoolean()
                 ? probes.firstProbe()
-                : settings.workerPatience().dividedBy(2);
+                : settings.workerTimeout().dividedBy(2);
     }
 
     /**
@@ -104,15 +104,15 @@ final class WorkerReachability {
         InetSocketAddress agent =
                 silent ? asked.computeIfAbsent(node, _ -> agents.apply(node).orElse(null)) : null;
         if (agent == null) {
-            return heartbeats.presence(node, settings.workerPatience().plus(allowance), settings.restartGrace());
+            return heartbeats.presence(node, settings.workerTimeout().plus(allowance), settings.restartGrace());
         }
         MachineProbes.Reply reply = probes.ask(agent);
-        Duration patience = probes.patience(reply == MachineProbes.Reply.NONE);
-        if (!settings.hasUsualPatience() && settings.workerPatience().compareTo(patience) > 0) {
-            patience = settings.workerPatience();
+        Duration timeout = probes.timeout(reply == MachineProbes.Reply.NONE);
+        if (!settings.hasUsualTimeout() && settings.workerTimeout().compareTo(timeout) > 0) {
+            timeout = settings.workerTimeout();
         }
         return heartbeats
-                .presence(node, patience.plus(allowance), settings.restartGrace())
+                .presence(node, timeout.plus(allowance), settings.restartGrace())
                 .map(found ->
                         found == NodeReachability.LOST && probes.isRestarting(agent) ? NodeReachability.AWAY : found);
     }

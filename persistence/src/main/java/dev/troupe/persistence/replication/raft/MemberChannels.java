@@ -68,7 +68,7 @@ public final class MemberChannels implements MemberLinks {
         private boolean broken;
         private boolean waits;
         private long waitsSince;
-        private @Nullable ElasticDeadline patience;
+        private @Nullable ElasticDeadline deadline;
 
         Channel(String address, boolean replacement) {
             this.address = address;
@@ -83,17 +83,17 @@ public final class MemberChannels implements MemberLinks {
             if (!waits) {
                 waits = true;
                 waitsSince = now;
-            } else if (patience == null && now - waitsSince > silence.toNanos()) {
-                patience = ElasticDeadline.after(silence); // a handshake is slow on a busy machine
+            } else if (deadline == null && now - waitsSince > silence.toNanos()) {
+                deadline = ElasticDeadline.after(silence); // a handshake is slow on a busy machine
             }
-            return broken ? now - opened < SHORTEST_LIFE_NANOS : patience == null || !patience.hasPassed();
+            return broken ? now - opened < SHORTEST_LIFE_NANOS : deadline == null || !deadline.hasPassed();
         }
 
         synchronized void ended(@Nullable Throwable failure) {
             broken |= failure != null;
             if (failure == null) {
                 waits = false;
-                patience = null;
+                deadline = null;
                 if (replacement) {
                     replacement = false;
                     Thread.startVirtualThread(() -> isBack(address));

@@ -25,7 +25,7 @@ public final class Rebalancing {
     private final ClusterObjects cluster;
     private final String scheduler;
     private final Map<String, Integer> weights;
-    private final Duration patience;
+    private final Duration timeout;
     private final Set<String> abandoned = new HashSet<>();
     private final Set<String> original = new HashSet<>();
     private final Set<String> known = new HashSet<>();
@@ -60,13 +60,13 @@ public final class Rebalancing {
     /**
      * @param scheduler the {@code schedulerName} of the pods that may move
      * @param weights of that scheduler's scores, if not the defaults
-     * @param patience how long a replacement may take to become Ready
+     * @param timeout how long a replacement may take to become Ready
      */
-    public Rebalancing(ClusterObjects cluster, String scheduler, Map<String, Integer> weights, Duration patience) {
+    public Rebalancing(ClusterObjects cluster, String scheduler, Map<String, Integer> weights, Duration timeout) {
         this.cluster = cluster;
         this.scheduler = scheduler;
         this.weights = weights;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** What a run would do if nothing else changed. */
@@ -139,11 +139,11 @@ public final class Rebalancing {
             since = now;
             return new Step.Replaced(outcome(move, fresh));
         }
-        if (now.isBefore(since.plus(patience))) {
+        if (now.isBefore(since.plus(timeout))) {
             return new Step.Wait();
         }
         String what = gone ? "the replacement of " + move.name() + " is not Ready" : move.name() + " has not ended";
-        return new Step.Failed(move, what + " after " + patience.toSeconds() + " s, so no further pod is moved");
+        return new Step.Failed(move, what + " after " + timeout.toSeconds() + " s, so no further pod is moved");
     }
 
     private String outcome(RebalancePlan.Move move, List<StoredObject> fresh) {

@@ -241,9 +241,9 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
 
     /** The orders of a new unit arrive one by one, which is no failure. */
     private static CopyPlan incomplete(VolumeCopy copy, Instant now) {
-        Instant patience = ObjectMetaView.of(copy.tree()).creationTimestamp().plus(SLOW_LOOK);
-        return now.isBefore(patience)
-                ? done().again(patience)
+        Instant timeout = ObjectMetaView.of(copy.tree()).creationTimestamp().plus(SLOW_LOOK);
+        return now.isBefore(timeout)
+                ? done().again(timeout)
                 : done(new Report(
                         copy, Json.object().put("message", "waiting for the orders of the pod's other volumes")));
     }

@@ -74,7 +74,7 @@ final class Leases implements NodeMonitor {
     @Override
     public NodeReachability reachability(String node) {
         return heartbeats
-                .presence(node, settings.workerPatience(), settings.restartGrace())
+                .presence(node, settings.workerTimeout(), settings.restartGrace())
                 .orElse(heartbeats.isOpenFor(FIRST_WAIT) ? NodeReachability.LOST : NodeReachability.UNKNOWN);
     }
 
@@ -83,7 +83,7 @@ final class Leases implements NodeMonitor {
         return heartbeats
                 .silence(node)
                 .or(() -> Optional.of(FIRST_WAIT))
-                .filter(time -> time.compareTo(settings.workerPatience().dividedBy(2)) > 0);
+                .filter(time -> time.compareTo(settings.workerTimeout().dividedBy(2)) > 0);
     }
 
     @Override

@@ -36,8 +36,8 @@ public final class ClusterHealth implements AutoCloseable {
     }
 
     /** Waits until every server reports the nodes Ready, and accepts a write; otherwise returns the problem. */
-    public Optional<String> await(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
+    public Optional<String> await(Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Optional<String> amiss = Optional.empty();
             for (Connection server : servers) {

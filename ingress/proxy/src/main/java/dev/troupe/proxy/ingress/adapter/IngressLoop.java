@@ -63,11 +63,11 @@ public final class IngressLoop {
             Vertx vertx, IngressSettings settings, Function<ReverseProxy, Handler<HttpServerRequest>> handlers) {
         IdleConnectionLimiter.ConnectionLimit room =
                 new IdleConnectionLimiter.ConnectionLimit(settings.maxConnections());
-        ProxySettings patience =
+        ProxySettings timeout =
                 new ProxySettings(settings.connectTimeout(), settings.answerTimeout(), KEEP_ALIVE, MAX_CONNECTIONS);
         List<IngressLoop> all = new ArrayList<>();
         VertxInternals.eventLoops(vertx).forEach(loop -> {
-            Handler<HttpServerRequest> handler = handlers.apply(ReverseProxy.metered(vertx, patience));
+            Handler<HttpServerRequest> handler = handlers.apply(ReverseProxy.metered(vertx, timeout));
             IdleConnectionLimiter clients = new IdleConnectionLimiter(room, settings.idleTimeout(), System::nanoTime);
             all.add(new IngressLoop(vertx, (EventLoop) loop, clients, handler));
         });
