@@ -26,7 +26,7 @@ public record PublishedPort(String address, int hostPort, int containerPort, Str
             "(?:(?:(\\d+(?:\\.\\d+){3}|\\[[0-9a-fA-F:]+]):)?(\\d{0,5}):)?(\\d{1,5})(?:/(tcp|udp|sctp))?");
     private static final Pattern RANGE = Pattern.compile("((?:\\d+(?:\\.\\d+){3}|\\[[0-9a-fA-F:]+]):)?"
             + "(?:(\\d{1,5})-(\\d{1,5}):)?(\\d{1,5})-(\\d{1,5})(/[a-z]+)?");
-    private static final int MOST = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final String TCP = "TCP";
 
     /**
@@ -47,8 +47,8 @@ public record PublishedPort(String address, int hostPort, int containerPort, Str
                 Integer.parseInt(host),
                 Integer.parseInt(parts.group(3)),
                 parts.group(4) == null ? TCP : parts.group(4).toUpperCase(Locale.ROOT));
-        if (port.hostPort > MOST || port.containerPort > MOST || port.containerPort == 0) {
-            throw new IllegalArgumentException("--publish " + text + ": ports are between 1 and " + MOST);
+        if (port.hostPort > MAX_PORT || port.containerPort > MAX_PORT || port.containerPort == 0) {
+            throw new IllegalArgumentException("--publish " + text + ": ports are between 1 and " + MAX_PORT);
         }
         if (address.startsWith("127.") || address.equals("::1")) {
             throw new IllegalArgumentException("--publish " + text + ": the node has its own network, so its " + address
@@ -71,7 +71,7 @@ public record PublishedPort(String address, int hostPort, int containerPort, Str
         int last = Integer.parseInt(parts.group(5));
         int host = parts.group(2) == null ? first : Integer.parseInt(parts.group(2));
         int lastHost = parts.group(3) == null ? last : Integer.parseInt(parts.group(3));
-        if (last < first || last > MOST || lastHost - host != last - first) {
+        if (last < first || last > MAX_PORT || lastHost - host != last - first) {
             throw new IllegalArgumentException(
                     "--publish " + text + ": both ranges must have the same length, for example 8000-8005:80-85");
         }

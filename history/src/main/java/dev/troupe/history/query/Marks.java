@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The notable changes of a period: for each type and each step of time, how many there were, and the last of them. */
 final class Marks {
     /** Beyond this, the oldest are dropped. */
-    private static final int MOST = 2_000;
+    private static final int MAX_MARKS = 2_000;
 
     private static final Set<String> ROLLING =
             Set.of(Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.DAEMON_SETS);
@@ -65,7 +65,7 @@ final class Marks {
                 .put("namespace", entry.key().namespace())
                 .put("name", entry.key().name())
                 .put("text", text);
-        if (marks.size() > MOST) {
+        if (marks.size() > MAX_MARKS) {
             marks.pollFirstEntry();
         }
     }

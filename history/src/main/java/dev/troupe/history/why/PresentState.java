@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** What the present objects add to an explanation, as far as the caller may list them. */
 record PresentState(HistoryParts parts, UserInfo caller) {
-    private static final int MOST = 3;
+    private static final int MAX_SHOWN = 3;
 
     /** The messages of an object's latest warning Events. */
     List<String> warnings(StoredObject object) {
@@ -39,7 +39,7 @@ record PresentState(HistoryParts parts, UserInfo caller) {
                         + Json.text(event, "message").strip()
                         + (event.hasNonNull("lastTimestamp") ? " (" + Json.text(event, "lastTimestamp") + ')' : ""))
                 .distinct()
-                .limit(MOST)
+                .limit(MAX_SHOWN)
                 .toList();
     }
 
@@ -69,7 +69,7 @@ record PresentState(HistoryParts parts, UserInfo caller) {
         list(Resources.PODS, workload, owned(uids))
                 .filter(pod ->
                         !pod.header().terminating() && isTroubled(pod.asPod().status()))
-                .limit(MOST)
+                .limit(MAX_SHOWN)
                 .forEach(pod ->
                         lines.add(Sentences.name(pod) + ' ' + state(pod.asPod().status()) + ": see troupe why pod/"
                                 + pod.key().name() + " -n " + pod.key().namespace()));

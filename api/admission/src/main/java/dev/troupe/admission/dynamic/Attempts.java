@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 
 /** Repeats admission if the object has changed meanwhile. */
 final class Attempts {
-    private static final int MOST = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     private Attempts() {}
 
     static <T> T of(ResourceKey key, Supplier<T> admission) {
-        for (int attempt = 0; attempt < MOST; attempt++) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 return admission.get();
             } catch (ApiException e) {

@@ -47,7 +47,7 @@ public final class NginxIngress {
     private static final String CORS_HEADERS =
             "DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization";
     private static final String TOKEN = "[\\w!#$%&'*+.^`|~-]+";
-    private static final int MOST = 1_000_000;
+    private static final int MAX_LIMIT = 1_000_000;
     private static final int PERMANENT = 308;
 
     private final NginxValues values;
@@ -132,10 +132,10 @@ public final class NginxIngress {
         add(protocol.isEmpty() ? null : RouteFilter.Speak.valueOf(protocol.toUpperCase(Locale.ROOT)));
         add(values.flag("enable-access-log", true) ? null : new RouteFilter.Unlogged());
         RateLimit limit = new RateLimit(
-                values.number("limit-rps", 0, MOST, 0),
-                values.number("limit-rpm", 0, MOST, 0),
-                values.number("limit-burst-multiplier", 1, MOST, 5),
-                values.number("limit-connections", 0, MOST, 0),
+                values.number("limit-rps", 0, MAX_LIMIT, 0),
+                values.number("limit-rpm", 0, MAX_LIMIT, 0),
+                values.number("limit-burst-multiplier", 1, MAX_LIMIT, 5),
+                values.number("limit-connections", 0, MAX_LIMIT, 0),
                 values.ranges("limit-allowlist", "limit-whitelist"));
         add(limit.perSecond() + limit.perMinute() + limit.concurrent() == 0 ? null : limit);
     }
@@ -199,8 +199,8 @@ public final class NginxIngress {
                 values.get("canary-by-header-value", text -> text, ""),
                 values.get("canary-by-header-pattern", regex::compile),
                 values.text("canary-by-cookie", TOKEN, "the name of a cookie", ""),
-                values.number("canary-weight", 0, MOST, 0),
-                Math.max(100, values.number("canary-weight-total", 1, MOST, 100)));
+                values.number("canary-weight", 0, MAX_LIMIT, 0),
+                Math.max(100, values.number("canary-weight-total", 1, MAX_LIMIT, 100)));
     }
 
     /** Whether the Ingress was written for ingress-nginx. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The schedule of faults. Each run draws which kinds it has, so that some runs have many of one kind. */
 final class FaultSchedule {
-    private static final int MOST = 8;
+    private static final int MAX_FAULTS = 8;
 
     private enum Kind {
         LATE_FEED,
@@ -60,7 +60,7 @@ final class FaultSchedule {
         List<Kind> kinds = Stream.generate(() -> world.oneOf(List.of(Kind.values()), "faults"))
                 .limit(1 + mix.nextInt(5))
                 .toList();
-        int count = 1 + mix.nextInt(MOST);
+        int count = 1 + mix.nextInt(MAX_FAULTS);
         for (int i = 1; i <= count; i++) {
             int number = i;
             String stream = "fault/" + number;

@@ -14,7 +14,7 @@ import java.util.List;
 /** Validates IPAddressPools: valid ranges without common addresses. */
 public final class AddressPoolValidation implements KindValidation {
     /** The maximum number of IPv4 addresses: the allocator uses a bit for each. */
-    private static final long MOST = 1 << 16;
+    private static final long MAX_ADDRESSES = 1 << 16;
 
     private static final List<String> ANNOUNCEMENTS = List.of("BGP", "Link");
 
@@ -56,8 +56,8 @@ public final class AddressPoolValidation implements KindValidation {
             }
             if (SPECIAL.stream().anyMatch(range::overlaps)) {
                 errors.invalid(all.index(i), text, "must not contain loopback, link-local or multicast addresses");
-            } else if (range.first().isV4() && range.size() > MOST) {
-                errors.invalid(all.index(i), text, "must have at most " + MOST + " addresses");
+            } else if (range.first().isV4() && range.size() > MAX_ADDRESSES) {
+                errors.invalid(all.index(i), text, "must have at most " + MAX_ADDRESSES + " addresses");
             } else if (ranges.stream().anyMatch(range::overlaps)) {
                 errors.invalid(all.index(i), text, "must not overlap with another range of the pool");
             } else {

@@ -17,7 +17,7 @@ import java.util.Set;
 public final class ServiceCidrValidation implements KindValidation {
     private static final Path CIDRS = Path.SPEC.child("cidrs");
     /** One for each IP family. */
-    private static final int MOST = 2;
+    private static final int MAX_CIDRS = 2;
 
     @Override
     public NameRule names() {
@@ -32,7 +32,7 @@ public final class ServiceCidrValidation implements KindValidation {
             errors.required(CIDRS, "at least one CIDR required");
             return;
         }
-        if (cidrs.size() > MOST) {
+        if (cidrs.size() > MAX_CIDRS) {
             errors.invalid(CIDRS, spec, "may only hold up to 2 values");
             return;
         }
@@ -57,7 +57,7 @@ public final class ServiceCidrValidation implements KindValidation {
     public void update(ObjectNode old, ObjectNode next, Errors errors) {
         JsonNode had = Fields.list(Fields.object(old, "spec"), "cidrs");
         JsonNode has = Fields.list(Fields.object(next, "spec"), "cidrs");
-        if (has.size() < had.size() || has.size() > MOST) {
+        if (has.size() < had.size() || has.size() > MAX_CIDRS) {
             errors.invalid(CIDRS, has, Errors.IMMUTABLE);
             return;
         }
