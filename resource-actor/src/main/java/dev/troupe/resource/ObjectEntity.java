@@ -130,7 +130,12 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
         return (state, command) -> switch (command) {
             case ObjectCommand.Read read -> Effect().reply(read.replyTo(), read(state.object()));
             case ObjectCommand.Write write -> busy ? Effect().stash() : write(state.object(), write, Map.of());
-            case ObjectCommand.Wake.INSTANCE -> Effect().noReply();
+            case ObjectCommand.Wake.INSTANCE -> {
+                if (state.object() == null && !busy) {
+                    passivate();
+                }
+                yield Effect().noReply();
+            }
             case ObjectCommand.Stop.INSTANCE ->
                 busy
                         ? Effect().stash()
@@ -165,10 +170,7 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
         }
         WriteResponse done = host.executed().answer(write, object);
         if (done != null) {
-            if (assumed) {
-                passivate();
-            }
-            return Effect().reply(write.replyTo(), new ObjectCommand.Answered(done));
+            return answer(object, write, new ObjectCommand.Answered(done));
         }
         followDefinition();
         ObjectEngine engine = kind.engine();
@@ -217,14 +219,13 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
                         (granted, failure) -> new ObjectCommand.Allocated(write, granted, failure));
                 yield Effect().noReply();
             }
-            case Decision.Answer(var answer) -> Effect().reply(write.replyTo(), new ObjectCommand.Answered(answer));
+            case Decision.Answer(var response) -> answer(object, write, new ObjectCommand.Answered(response));
             case Decision.Persist(var entry, var answer) ->
                 write.request().options().dryRun()
-                        ? Effect()
-                                .reply(
-                                        write.replyTo(),
-                                        new ObjectCommand.Answered(
-                                                object == null ? answer : answer.at(object.revision())))
+                        ? answer(
+                                object,
+                                write,
+                                new ObjectCommand.Answered(object == null ? answer : answer.at(object.revision())))
                         : persist(object, write, entry, answer);
         };
     }
@@ -278,11 +279,16 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
 
     private ReplyEffect<JournalEntry, ObjectState> refuse(
             @Nullable StoredObject object, ObjectCommand.Write write, Throwable failure) {
+        return answer(object, write, ObjectCommand.Refused.of(EntityFailures.refusal(write.request(), failure)));
+    }
+
+    /** Ends a write that stores nothing. No timeout would stop the entity of an active kind that has no object. */
+    private ReplyEffect<JournalEntry, ObjectState> answer(
+            @Nullable StoredObject object, ObjectCommand.Write write, Reply reply) {
         if (object == null) {
             passivate();
         }
-        return Effect()
-                .reply(write.replyTo(), ObjectCommand.Refused.of(EntityFailures.refusal(write.request(), failure)));
+        return Effect().reply(write.replyTo(), reply);
     }
 
     private Reply unsure() {

@@ -21,6 +21,19 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.junit.jupiter.api.Test;
 
 class ObjectEntityTest extends EntityFixture {
+    @Test
+    void withoutAnObjectItAsksToStopAfterADryRunOrALateWakeUp() {
+        ResourceKey key = new ResourceKey(KEY.resource(), KEY.namespace(), "never");
+        ObjectNode object = configMap("first");
+        object.withObjectProperty("metadata").put("name", key.name());
+        TestProbe<ClusterSharding.ShardCommand> shard = testKit.createTestProbe();
+        ActorRef<ObjectCommand> absent = testKit.spawn(entity(key, shard, ResourceStrategy.PASSIVE, null));
+        written(ask(absent, "", new WriteRequest.Create(key, object, options().asDryRun())));
+        shard.expectMessage(TIMEOUT, new ClusterSharding.Passivate<>(absent));
+        absent.tell(ObjectCommand.Wake.INSTANCE);
+        shard.expectMessage(TIMEOUT, new ClusterSharding.Passivate<>(absent));
+    }
+
     /** Its sender has received no answer, because the shard was moving or the answer was lost. */
     @Test
     void aRequestThatIsSentAgainIsExecutedOnce() {
