@@ -64,7 +64,11 @@ public final class ResponseTracker extends ChannelDuplexHandler {
     /** Adds a listener for the response to this request; call this before the response starts. */
     public static void follow(HttpServerRequest request, Listener listener) {
         ChannelHandlerContext vertx = VertxInternals.handlerContext(request.connection());
-        if (vertx.handler() instanceof Http2ConnectionHandler http2) {
+        if (!vertx.channel().isActive()
+                || (vertx.handler() instanceof Http2ConnectionHandler handler
+                        && handler.connection().stream(Math.toIntExact(request.streamId())) == null)) {
+            vertx.executor().execute(listener::ended); // the client has gone while its request waited
+        } else if (vertx.handler() instanceof Http2ConnectionHandler http2) {
             List<Listener> listeners = streams(vertx, http2)
                     .computeIfAbsent(Math.toIntExact(request.streamId()), stream -> new ArrayList<>(2));
             if (listeners.isEmpty()) {

@@ -127,7 +127,15 @@ final class FeedView {
                 return CompletableFuture.completedFuture(null);
             }
             CompletableFuture<Void> reached = new CompletableFuture<>();
-            waiters.add(new Waiter(revision, reached));
+            Waiter waiter = new Waiter(revision, reached);
+            waiters.add(waiter);
+            reached.exceptionally(
+                    _ -> { // its caller has given up, and the revision may never come
+                        synchronized (lock) {
+                            waiters.remove(waiter);
+                            return null;
+                        }
+                    });
             return reached;
         }
     }

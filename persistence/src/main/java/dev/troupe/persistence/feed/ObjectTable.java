@@ -65,6 +65,10 @@ final class ObjectTable {
             byNode.remove(removed);
             byController.remove(removed);
         }
+        if (key.resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)
+                && byResource.computeIfPresent(key.name(), (_, left) -> left.isEmpty() ? null : left) == null) {
+            FeedMetrics.OBJECTS.remove(key.name());
+        }
         return removed;
     }
 

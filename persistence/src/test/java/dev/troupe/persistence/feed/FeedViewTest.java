@@ -1,15 +1,18 @@
 package dev.troupe.persistence.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.persistence.journal.CommittedRow;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.object.StoredObject;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +88,33 @@ class FeedViewTest {
             all.addAll(rest.objects());
         }
         assertThat(describe(all)).isEqualTo(expected.get((int) first.revision()));
+    }
+
+    @Test
+    void aWaitThatHasTimedOutIsForgotten() {
+        FeedView view = new FeedView(10, 1L << 30);
+        view.startAt(0);
+        var other = view.await(1);
+        var waiting = new WeakReference<>(view.await(Long.MAX_VALUE).orTimeout(0, TimeUnit.SECONDS));
+        await().until(() -> {
+            System.gc();
+            return waiting.refersTo(null);
+        });
+        view.apply(List.of(pod(1, ChangeType.CREATED, "web", "")));
+        assertThat(other).isNotCompletedExceptionally();
+    }
+
+    @Test
+    void theCountOfACustomKindEndsWithItsDefinition() {
+        ObjectTable table = new ObjectTable();
+        ResourceKey key = new ResourceKey("passing.example.org", "default", "one");
+        table.put(Entries.object(key, Map.of(), ""));
+        table.remove(key);
+        assertThat(FeedMetrics.OBJECTS.collect().getDataPoints())
+                .anyMatch(point -> key.resource().equals(point.getLabels().get("resource")));
+        table.remove(new ResourceKey(Resources.CUSTOM_RESOURCE_DEFINITIONS, "", key.resource()));
+        assertThat(FeedMetrics.OBJECTS.collect().getDataPoints())
+                .noneMatch(point -> key.resource().equals(point.getLabels().get("resource")));
     }
 
     @Test

@@ -116,7 +116,8 @@ final class LaggingFeed implements ChangeFeed {
         synchronized (lock) {
             return revision <= head
                     ? CompletableFuture.completedFuture(null)
-                    : awaiting.computeIfAbsent(revision, missing -> new CompletableFuture<>());
+                    : awaiting.computeIfAbsent(revision, missing -> new CompletableFuture<>())
+                            .copy();
         }
     }
 

@@ -20,7 +20,6 @@ public final class ResourceVersionWait {
         }
         return feed.await(revision)
                 .toCompletableFuture()
-                .copy()
                 .orTimeout(VerbDependencies.FRESHNESS_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(late -> {
                     throw tooLarge(revision, feed.head());

@@ -16,7 +16,7 @@ public interface ChangeFeed {
     /** The highest revision that this node has applied. All changes up to it are visible here. */
     long head();
 
-    /** Completes once {@link #head()} has reached {@code revision}. */
+    /** Completes once {@link #head()} has reached {@code revision}. A caller that gives up may fail the result. */
     CompletionStage<Void> await(long revision);
 
     /** Reads the committed head from the database, and completes with it when this node has applied it. */
