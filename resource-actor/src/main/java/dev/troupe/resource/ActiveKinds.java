@@ -44,6 +44,7 @@ final class ActiveKinds {
             return known;
         }
         ActiveKind next = create(resource, definition);
+        created.keySet().removeIf(other -> kinds.find(other) == null);
         created.put(resource, next);
         return next;
     }

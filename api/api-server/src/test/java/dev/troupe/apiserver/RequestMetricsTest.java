@@ -3,6 +3,7 @@ package dev.troupe.apiserver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.Kinds;
 import dev.troupe.testkit.Builders;
 import java.io.InputStream;
 import java.net.Socket;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,20 @@ final class RequestMetricsTest {
     private static String labels(String resource, String scope, String verb) {
         return "{component=\"apiserver\",group=\"\",resource=\"" + resource + "\",scope=\"" + scope
                 + "\",subresource=\"\",verb=\"" + verb + "\",version=\"v1\"}";
+    }
+
+    @Test
+    void theSeriesOfACustomKindEndWithIt() throws Exception {
+        Kinds kinds = Kinds.ofCluster();
+        var stays = WritesTest.definition("Note", "{}");
+        kinds.setCustom(List.of(WritesTest.definition("Thing", "{}"), stays));
+        server.close();
+        server = new ServerFixture(InstantSource.system(), settings -> settings, kinds);
+        server.get("/apis/example.com/v1/things");
+        server.get("/apis/example.com/v1/notes");
+        await().untilAsserted(() -> assertThat(server.get("/metrics").body()).contains("\"things\"", "\"notes\""));
+        kinds.setCustom(List.of(stays));
+        assertThat(server.get("/metrics").body()).contains("\"notes\"").doesNotContain("\"things\"");
     }
 
     @Test

@@ -45,7 +45,7 @@ final class WritesTest {
                 clock, settings -> settings, kinds, Tokens.of(Map.of()), new InMemoryCluster(clock, kinds));
     }
 
-    private static KindDefinition definition(String kind, String subresources) {
+    static KindDefinition definition(String kind, String subresources) {
         ObjectNode definition = tree("""
                 {'metadata':{'name':'%1$ss.example.com'},'spec':{'group':'example.com','scope':'Namespaced',
                  'names':{'plural':'%1$ss','singular':'%1$s','kind':'%2$s'},

@@ -7,6 +7,9 @@ import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,7 +29,8 @@ public final class Informer implements AutoCloseable {
     private final ChangeFeed feed;
     private final Consumer<Event> events;
     private final List<FeedFilter> filters = new ArrayList<>();
-    private final List<ChangeFeed.Subscription> subscriptions = new ArrayList<>();
+    private final Map<Integer, ChangeFeed.Subscription> subscriptions = new TreeMap<>();
+    private int subscribed;
     private int failures;
     private boolean caughtUp;
     private boolean closed;
@@ -130,22 +134,28 @@ public final class Informer implements AutoCloseable {
     }
 
     private void subscribe() {
-        while (caughtUp && !closed && subscriptions.size() < filters.size()) {
-            int filter = subscriptions.size();
-            subscriptions.add(feed.subscribe(filters.get(filter), 0, new Telling(filter, events)));
+        while (caughtUp && !closed && subscribed < filters.size()) {
+            int filter = subscribed++;
+            subscriptions.put(filter, feed.subscribe(filters.get(filter), 0, new Telling(filter, events)));
         }
+    }
+
+    /** Ends the events of a filter that is followed. Its last one says that nothing is missing, up to any revision. */
+    synchronized void retire(int filter) {
+        Objects.requireNonNull(subscriptions.remove(filter)).close();
+        events.accept(new Event.Synced(filter, Long.MAX_VALUE));
     }
 
     /** Requests an {@link Event.Bookmark} for each filter, after all changes known at this moment. */
     synchronized void requestBookmarks() {
-        subscriptions.forEach(ChangeFeed.Subscription::requestBookmark);
+        subscriptions.values().forEach(ChangeFeed.Subscription::requestBookmark);
     }
 
     /** Stops all events. */
     @Override
     public synchronized void close() {
         closed = true;
-        subscriptions.forEach(ChangeFeed.Subscription::close);
+        subscriptions.values().forEach(ChangeFeed.Subscription::close);
     }
 
     private record Telling(int filter, Consumer<Event> events) implements ChangeFeed.Subscriber {

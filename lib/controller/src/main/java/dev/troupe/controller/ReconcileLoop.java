@@ -178,6 +178,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         List<FeedFilter> wanted = reconciler.watched();
         view.expect(wanted.size());
         informer.follow(wanted);
+        reconciler.takeRetired().forEach(informer::retire);
     }
 
     private void heard(Informer.Event event) {

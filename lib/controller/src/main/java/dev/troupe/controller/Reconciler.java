@@ -24,6 +24,11 @@ public interface Reconciler<K> {
     /** The filters to follow. Called again after {@link #told}, when filters may be appended. */
     List<FeedFilter> watched();
 
+    /** Takes the indexes of filters that are not needed any more. Called with {@link #watched}. */
+    default List<Integer> takeRetired() {
+        return List.of();
+    }
+
     /** Whether a change may add filters to {@link #watched}. */
     default boolean watchesMore() {
         return false;

@@ -21,12 +21,17 @@ import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -47,12 +52,19 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     /** Each change of a dependent makes its terminating owner look at all of them, so an owner of many pauses. */
     private static final int MANY_DEPENDENTS = 500;
 
+    /** The last changes of a kind may arrive after the deletion of its definition. */
+    private static final Duration FOLLOW_DELETED_KIND = Duration.ofMinutes(5);
+
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final ChangeFeed feed;
     private final ObjectWriter writer;
     private final Kinds kinds;
-    private final Set<String> followed = new HashSet<>();
+    private final InstantSource clock;
+    /** The index of each resource's filter. */
+    private final Map<String, Integer> followed = new HashMap<>();
+
+    private final SequencedMap<String, Instant> deletedKinds = new LinkedHashMap<>();
     private final List<FeedFilter> watched = new ArrayList<>();
     private Map<String, KindDefinition> kindsByOwnerType = Map.of();
     private Collection<KindDefinition> known = List.of();
@@ -69,12 +81,13 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private GarbageCollector(Controller.Context parts, Kinds kinds) {
         this.feed = parts.feed();
         this.writer = new ObjectWriter(parts, "generic-garbage-collector");
+        this.clock = parts.clock();
         this.kinds = kinds;
         kinds.all().forEach(kind -> follow(kind.resource()));
     }
 
     private void follow(String resource) {
-        if (!resource.equals(Resources.EVENTS) && followed.add(resource)) {
+        if (!resource.equals(Resources.EVENTS) && followed.putIfAbsent(resource, watched.size()) == null) {
             watched.add(FeedFilter.of(resource));
         }
     }
@@ -97,6 +110,18 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     }
 
     @Override
+    public List<Integer> takeRetired() {
+        Map.Entry<String, Instant> first = deletedKinds.firstEntry();
+        if (first == null || first.getValue().plus(FOLLOW_DELETED_KIND).isAfter(clock.instant())) {
+            return List.of();
+        }
+        deletedKinds.pollFirstEntry();
+        return kinds.find(first.getKey()) == null
+                ? List.of(Objects.requireNonNull(followed.remove(first.getKey())))
+                : List.of();
+    }
+
+    @Override
     public boolean watchesMore() {
         return true;
     }
@@ -106,6 +131,10 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         StoredObject object = change.object();
         if (object.key().resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
             follow(object.key().name());
+            deletedKinds.remove(object.key().name());
+            if (change.type() == Change.Type.DELETED) {
+                deletedKinds.put(object.key().name(), clock.instant());
+            }
         }
         StoredObject previous = change.previous();
         if (change.type() == Change.Type.DELETED) {

@@ -18,6 +18,7 @@ import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -45,8 +46,31 @@ class GarbageCollectorTest {
     }
 
     @Test
+    void followsACustomKindOnlyWhileItIsDefined() {
+        testKit.spawn(GarbageCollector.create(parts(cluster, feed), Kinds.builtIn()));
+        collectAPod();
+        int open = feed.open.get();
+        for (int round = 0; round < 2; round++) {
+            StoredObject definition = cluster.create((ObjectNode) Json.read("""
+                    {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "things.example.org"},
+                     "spec": {"scope": "Namespaced", "group": "example.org", "names": {"kind": "Thing", "plural": "things"},
+                      "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object"}}}]}}"""));
+            cluster.erase(definition.key());
+            collectAPod();
+            assertThat(feed.open).hasValue(open + 1);
+            clock.advance(Duration.ofMinutes(5));
+            collectAPod();
+            assertThat(feed.open).hasValue(open);
+        }
+    }
+
+    @Test
     void removesWhatHasLostItsOwner() {
         testKit.spawn(GarbageCollector.create(parts(cluster, feed), Kinds.builtIn()));
+        collectAPod();
+    }
+
+    private void collectAPod() {
         StoredObject owner = cluster.create(Builders.replicaSet("default", "web"));
         ResourceKey pod = cluster.create(Builders.pod("default", "web-1").controlledBy(owner.tree()))
                 .key();

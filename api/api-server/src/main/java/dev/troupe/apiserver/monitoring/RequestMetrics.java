@@ -12,11 +12,15 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.vertx.core.http.HttpMethod;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the requests to the API, with the names, labels and buckets of kube-apiserver. */
@@ -104,6 +108,7 @@ public final class RequestMetrics {
     }
 
     private final ResourceRegistry resources;
+    private volatile Collection<ServedResource> served = List.of();
 
     /** @param resources only these are labels, because clients can ask for any name */
     public RequestMetrics(ResourceRegistry resources) {
@@ -195,6 +200,9 @@ public final class RequestMetrics {
     /** Counts a request until its response has ended. Call this on its event loop, before anything can respond. */
     public void follow(RequestContext requestContext, RequestInfo info, HttpMethod method) {
         long begin = System.nanoTime();
+        if (served != resources.all()) {
+            forgetDeletedKinds();
+        }
         Labels labels = labels(info, method);
         GaugeDataPoint open = open(info, labels);
         open.inc();
@@ -212,6 +220,23 @@ public final class RequestMetrics {
                 count(requestContext, labels, code, System.nanoTime() - begin);
             }
         });
+    }
+
+    /** Requests that end after the deletion of their kind add series again, which go with the next change of kinds. */
+    private synchronized void forgetDeletedKinds() {
+        served = resources.all();
+        Set<List<String>> present = served.stream()
+                .map(each -> List.of(each.group(), each.version(), each.kind().plural()))
+                .collect(Collectors.toSet());
+        Predicate<List<String>> isGone = place -> !place.getFirst().isEmpty() && !present.contains(place);
+        REQUESTS.removeIf(labels -> isGone.test(labels.subList(2, 5)));
+        DURATIONS.removeIf(labels -> isGone.test(labels.subList(2, 5)));
+        Function<List<String>, Boolean> withoutDryRun = labels -> isGone.test(labels.subList(1, 4));
+        SLI_DURATIONS.removeIf(withoutDryRun);
+        TERMINATIONS.removeIf(withoutDryRun);
+        SIZES.removeIf(withoutDryRun);
+        LONG_RUNNING.removeIf(withoutDryRun);
+        SERIES.clear();
     }
 
     private static GaugeDataPoint open(RequestInfo info, Labels of) {
