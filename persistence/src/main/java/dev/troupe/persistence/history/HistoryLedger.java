@@ -45,7 +45,9 @@ final class HistoryLedger {
             newest.clear();
             position = 0;
         }
-        periods.removeIf(period -> period.end <= compacted);
+        if (periods.removeIf(period -> period.end <= compacted)) {
+            sources.clear(); // it only saves copies, and would keep deleted users
+        }
         RowHead.read(snapshot, "", position, snapshot.extent().head(), row -> {
             Source source = sources.computeIfAbsent(new Source(row.user(), row.resource()), same -> same);
             Version version = new Version(source, row.bytes());

@@ -13,7 +13,7 @@ final class ListCosts {
     private static final long BYTES_PER_SEAT = 100_000;
 
     /** The number of expensive collections that are remembered. */
-    private static final int MOST = 10_000;
+    private static final int MAX_COLLECTIONS = 10_000;
 
     private final Map<String, Integer> seats = new ConcurrentHashMap<>();
 
@@ -43,7 +43,10 @@ final class ListCosts {
         int now = (int) Math.min(Integer.MAX_VALUE, (bytes + BYTES_PER_SEAT - 1) / BYTES_PER_SEAT);
         String key = key(info, query);
         int lowered = query.has("labelSelector") || query.has("fieldSelector") ? 0 : 1;
-        if (now > 1 && seats.size() < MOST || seats.containsKey(key)) {
+        if (seats.size() >= MAX_COLLECTIONS) { // most are probably those of deleted namespaces
+            seats.clear();
+        }
+        if (now > 1 || seats.containsKey(key)) {
             seats.compute(key, (same, before) -> {
                 int next = before == null ? now : Math.max(now, before - lowered);
                 return next <= 1 ? null : next;

@@ -78,7 +78,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
             byAccount.getOrDefault(key, Set.of()).forEach(queue);
         } else if (deleted) {
             secrets.remove(key);
-            byAccount.getOrDefault(account(object), new HashSet<>()).remove(key);
+            byAccount.computeIfPresent(account(object), (_, keys) -> keys.remove(key) && keys.isEmpty() ? null : keys);
         } else {
             secrets.put(key, object);
             byAccount
