@@ -61,7 +61,10 @@ record NodeContainers(
         Optional<CriSettings> cri = CriSettings.from(config);
         UserRuntimeRecord.requireUnchanged(node.data(), cri.map(CriSettings::socket));
         SeLinuxHost.THIS.warning().ifPresent(LOG::warn);
-        return cri.isPresent() ? ofUser(node, config, agent, cri.get(), ranges) : own(node, config, agent, ranges);
+        NodeContainers started =
+                cri.isPresent() ? ofUser(node, config, agent, cri.get(), ranges) : own(node, config, agent, ranges);
+        started.images.discardLeftovers();
+        return started;
     }
 
     private static NodeContainers ofUser(

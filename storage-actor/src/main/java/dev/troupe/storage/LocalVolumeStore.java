@@ -3,6 +3,7 @@ package dev.troupe.storage;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.storage.VolumeLocks.Held;
 import dev.troupe.storage.copies.CopyPool;
 import dev.troupe.storage.plan.ImageSize;
 import dev.troupe.storage.plan.VolumeContent;
@@ -15,11 +16,8 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -41,14 +39,7 @@ final class LocalVolumeStore {
     private final Mounts mounts;
     private final VolumeImages files;
     private final VolumeGrowth growth;
-    private final Map<String, Lock> locks = new ConcurrentHashMap<>();
-
-    /** @param users how many hold it or wait for it */
-    private record Lock(ReentrantLock lock, int users) {
-        Lock plus(int more) {
-            return new Lock(lock, users + more);
-        }
-    }
+    private final VolumeLocks locks = new VolumeLocks();
 
     /** @param state the agent's state folder */
     LocalVolumeStore(Path state, HostStorage host, CopyPool pool, VolumeUsers users, InstantSource clock) {
@@ -64,12 +55,6 @@ final class LocalVolumeStore {
         this.growth = new VolumeGrowth(files, imageFolder, clock);
     }
 
-    /** A volume that only this thread changes. */
-    interface Held extends AutoCloseable {
-        @Override
-        void close();
-    }
-
     ImageFiles images() {
         return images;
     }
@@ -79,17 +64,11 @@ final class LocalVolumeStore {
     }
 
     boolean isHeld(String volume) {
-        return locks.containsKey(volume);
+        return locks.isHeld(volume);
     }
 
     Held hold(String volume) {
-        Lock held =
-                locks.compute(volume, (_, known) -> known == null ? new Lock(new ReentrantLock(), 1) : known.plus(1));
-        held.lock().lock();
-        return () -> {
-            held.lock().unlock();
-            locks.computeIfPresent(volume, (_, known) -> known.users() == 1 ? null : known.plus(-1));
-        };
+        return locks.hold(volume);
     }
 
     /**

@@ -131,7 +131,7 @@ final class LocalVolumeUpkeep {
             users.add(volume, podUid);
             return;
         }
-        try (LocalVolumeStore.Held _ = store.hold(volume.volume())) {
+        try (VolumeLocks.Held _ = store.hold(volume.volume())) {
             JsonNode current = objects.volume(volume.volume());
             String holder = current == null ? node : VolumeHolder.of(current).orElse(node);
             if (!holder.equals(node)) {

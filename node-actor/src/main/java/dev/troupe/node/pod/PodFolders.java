@@ -44,6 +44,8 @@ public final class PodFolders {
                 // The process may run as any user.
                 Files.setPosixFilePermissions(message, PosixFilePermissions.fromString("rw-rw-rw-"));
             }
+            // Two earlier instances are kept at most.
+            Files.deleteIfExists(paths.terminationMessage(uid, container, attempt - 3));
             Path hostsFile = paths.hosts(uid);
             if (!Files.exists(hostsFile) || !Files.readString(hostsFile).equals(hosts)) {
                 Files.writeString(hostsFile, hosts);

@@ -28,6 +28,9 @@ public final class PulledImages {
     private static final String EVERYBODY = "everybody";
     private static final String ID = "sha256:";
 
+    /** Namespaces come and go. The pods of forgotten credentials ask the registry again. */
+    private static final int MAX_CREDENTIALS = 256;
+
     private final Path folder;
     private final ImageVerification verification;
     private final Map<String, Integer> pulling = new HashMap<>();
@@ -121,6 +124,9 @@ public final class PulledImages {
             access.removeAll().put(EVERYBODY, true);
         } else if (!access.has(EVERYBODY)) {
             access.put(used.secret(), used.hash());
+            if (access.size() > MAX_CREDENTIALS) {
+                access.remove(access.fieldNames().next());
+            }
         }
         if (!record.equals(before)) {
             write(ofImage(id), record);

@@ -33,6 +33,17 @@ class PulledImagesTest {
     }
 
     @Test
+    void keepsOnlyTheNewestCredentials() {
+        for (int i = 0; i <= 256; i++) {
+            images().pulled(IMAGE, "sha256:1", credential("ci/login/" + i, "user" + i));
+        }
+        assertThat(images().wasPulledWith(IMAGE, "sha256:1", "ci/login/0"::equals))
+                .isFalse();
+        assertThat(images().wasPulledWith(IMAGE, "sha256:1", "ci/login/1"::equals))
+                .isTrue();
+    }
+
+    @Test
     void whatSomebodyLoadedIsForEverybody() {
         assertThat(images().isOpen(IMAGE, "sha256:1", List.of())).isTrue();
         assertThat(images(Policy.ALWAYS_VERIFY).isOpen(IMAGE, "sha256:1", List.of()))

@@ -146,6 +146,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
                     return;
                 }
                 if (gone) {
+                    parts.omissions().settled(title(object));
                     revisions.remove(key);
                     admitted.remove(object.header().uid());
                     plan.podGone(key);

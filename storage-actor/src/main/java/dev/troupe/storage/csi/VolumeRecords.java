@@ -2,17 +2,15 @@ package dev.troupe.storage.csi;
 
 import dev.troupe.host.file.KubeletPaths;
 import dev.troupe.protocol.volume.csi.CsiDriver;
+import dev.troupe.storage.VolumeLocks;
 import dev.troupe.storage.csi.VolumeRecord.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** The {@link VolumeRecord}s of this node's pods. A record changes only within {@link #locked}. */
@@ -21,7 +19,7 @@ final class VolumeRecords {
 
     private final KubeletPaths paths;
     private final Runnable forgotten;
-    private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
+    private final VolumeLocks locks = new VolumeLocks();
 
     /** Work on one volume, such as a call to its driver. */
     interface Call {
@@ -61,12 +59,8 @@ final class VolumeRecords {
 
     /** Pods of this node may share the volume. */
     void locked(VolumeRecord memory, Call call) throws IOException {
-        ReentrantLock lock = locks.computeIfAbsent(memory.driver() + "^" + memory.handle(), _ -> new ReentrantLock());
-        lock.lock();
-        try {
+        try (VolumeLocks.Held _ = locks.hold(memory.driver() + "^" + memory.handle())) {
             call.run();
-        } finally {
-            lock.unlock();
         }
     }
 
