@@ -6,6 +6,7 @@ import static scala.jdk.javaapi.CollectionConverters.asScala;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.IndexedSeq;
 import scala.collection.immutable.Map;
 import scala.concurrent.Future;
+import scala.concurrent.Promise;
 
 /**
  * Gathers the shards on the oldest node while that has room, and otherwise gives each node the same number. It moves those of a
@@ -35,12 +37,14 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
 
     private final BooleanSupplier gathers;
     private final String region;
+    private final Set<String> moved = ConcurrentHashMap.newKeySet();
     private final ShardCoordinator.ActorSystemDependentAllocationStrategy balance =
             (ShardCoordinator.ActorSystemDependentAllocationStrategy)
                     ShardCoordinator.leastShardAllocationStrategy(AT_ONCE, LARGEST_PART);
 
     private @Nullable Cluster cluster;
     private @Nullable LeavingNodes leaving;
+    private @Nullable ActorRef nobody;
 
     GradualShardAllocation(Region region, BooleanSupplier gathers) {
         this.gathers = gathers;
@@ -51,6 +55,7 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
     public void start(ActorSystem system) {
         balance.start(system);
         cluster = Cluster.get(system);
+        nobody = Adapter.toClassic(Adapter.toTyped(system).ignoreRef());
         if (leaving == null) { // a coordinator that fails starts again on the same node
             leaving = LeavingNodes.follow(Adapter.toTyped(system), region);
         }
@@ -61,7 +66,10 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
             ActorRef requester, String shard, Map<ActorRef, IndexedSeq<String>> allocations) {
         Optional<ActorRef> home = home(allocations);
         if (home.isPresent()) {
-            return Future.successful(home.get());
+            // The coordinator itself asks for all shards of a lost node, and clients would wait behind that. So each
+            // gets a home at its first use.
+            boolean isUnused = !moved.remove(shard) && requester.equals(nobody);
+            return isUnused ? Promise.<ActorRef>apply().future() : Future.successful(home.get());
         }
         Map<ActorRef, IndexedSeq<String>> staying = allocations;
         for (ActorRef each : asJava(allocations.keySet())) {
@@ -89,6 +97,7 @@ final class GradualShardAllocation implements ShardCoordinator.ActorSystemDepend
                     .limit(Math.max(0, (departing.isEmpty() ? AT_ONCE : LEAVING_AT_ONCE) - moving.size()))
                     .collect(Collectors.toSet());
         }
+        moved.addAll(next);
         departing.stream().filter(each -> allocations.apply(each).isEmpty()).forEach(this::tellVacated);
         return Future.successful(asScala(next).toSet());
     }

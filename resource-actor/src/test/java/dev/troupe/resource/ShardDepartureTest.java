@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -21,9 +22,12 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
+import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +50,7 @@ final class ShardDepartureTest {
               cluster {
                 jmx.enabled = off
                 roles = [control]
+                down-removal-margin = 100ms
                 downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
                 sharding { number-of-shards = 16, rebalance-interval = 50ms, distributed-data.majority-min-cap = 0 }
               }
@@ -138,6 +143,29 @@ final class ShardDepartureTest {
                 assertThat(running.containsValue(address(second))).isNotEqualTo(hasRoom);
             });
         }
+    }
+
+    @Test
+    void theShardsOfALostNodeStartAtTheirFirstUse() {
+        gathers = true;
+        join(first);
+        join(second);
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            wakeAll(second);
+            assertThat(running).hasSize(ENTITIES).doesNotContainValue(address(second));
+        });
+        Cluster.get(second)
+                .manager()
+                .tell(new Down(Cluster.get(first).selfMember().address()));
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            ClusterSharding.get(second)
+                    .entityRefFor(Region.PASSIVE.typeKey(), "used")
+                    .tell(ObjectCommand.Wake.INSTANCE);
+            assertThat(running).containsEntry(Region.PASSIVE + "used", address(second));
+        });
+        TestProbe<CurrentShardRegionState> state = TestProbe.create(second);
+        ClusterSharding.get(second).shardState().tell(new GetShardRegionState(Region.PASSIVE.typeKey(), state.ref()));
+        assertThat(state.receiveMessage(Duration.ofSeconds(60)).getShards()).hasSize(1);
     }
 
     @ParameterizedTest
