@@ -41,7 +41,6 @@ final class WakeQueue {
     private void drain() {
         while (woken < AT_ONCE && !waiting.isEmpty()) {
             ResourceKey key = waiting.removeFirst();
-            // Nothing would stop the entity of an object that was deleted meanwhile.
             if (exists.test(key)) {
                 wake.accept(key);
                 if (++woken == AT_ONCE) {
