@@ -38,6 +38,9 @@ websocketd websocketd websocketd
 pg_ctlcluster postgresql postgresql-server
 openssl openssl openssl
 rsync rsync rsync
+curl curl curl
+skopeo skopeo skopeo
+pebble pebble pebble
 sshd openssh-server openssh-server
 restic restic restic"
 package_programs='asciidoctor asciidoctor rubygem-asciidoctor

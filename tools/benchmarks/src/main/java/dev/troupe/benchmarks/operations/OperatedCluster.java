@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
     /** Only guards against a hang: copying a volume on a busy host takes many minutes. */
     static final Duration TIMEOUT = Duration.ofMinutes(Long.getLong("troupe.operations.timeout-minutes", 30));
 
-    private static final String ADMIN = "/etc/troupe/admin.conf";
+    static final String ADMIN = "/etc/troupe/admin.conf";
 
     /** Volumes need loop devices, whose files do not appear by themselves in a container. */
     private static final String INSTALL = """
@@ -31,7 +32,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
             dpkg --install --force-depends troupe.deb
             """;
 
-    void install(@Nullable Path deb) throws IOException, InterruptedException {
+    void install(@Nullable Path deb, String settings) throws IOException, InterruptedException {
         TestMachine first = machines.machine(1);
         String hosts = machines.all().stream()
                 .map(each -> each.address() + " api.test\n")
@@ -46,6 +47,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
                         ? "troupe init --control-plane-endpoint=api.test"
                         : shell(first, "troupe token create --control-plane --print-join-command");
                 shell(machine, command + " --apiserver-advertise-address=" + machine.address());
+                Files.writeString(machine.file("/etc/troupe/node.conf"), settings, StandardOpenOption.APPEND);
                 shell(machine, "systemctl enable --now troupe");
             }
             awaitReady(machine);
@@ -64,7 +66,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
                             + " -addext subjectAltName=DNS:site.test -keyout site.key -out site.crt");
             apply(kubectl("create secret tls site --dry-run=client --output=yaml --cert=" + certificate() + " --key="
                     + first.file("/srv/site.key")));
-            apply(manifests("site.yaml"));
+            apply(resource("site.yaml"));
         }
         String proxies = " service troupe-ingress --namespace=kube-system ";
         if (kubectl("get" + proxies + "--ignore-not-found").isEmpty()) {
@@ -82,7 +84,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
     CommitRecorder deployDatabase(double gigabytes) throws IOException, InterruptedException, SQLException {
         if (kubectl("get statefulset --output=name").isEmpty()) {
             setPolicy("backup=off");
-            apply(manifests("database.yaml")
+            apply(resource("database.yaml")
                     .replace("$SIZE", Math.round(1.5 * gigabytes + 3) + "Gi")
                     .replace("$ADDRESS", CommitRecorder.ADDRESS));
         }
@@ -96,7 +98,7 @@ record OperatedCluster(Machines machines, PrintStream log) {
         kubectl("annotate --overwrite storageclass/standard local.troupe.dev/" + annotation);
     }
 
-    private static String manifests(String name) throws IOException {
+    static String resource(String name) throws IOException {
         try (InputStream in = OperatedCluster.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.benchmarks.measure.Waiting;
 import dev.troupe.benchmarks.operations.OperatorSteps.Step;
 import dev.troupe.benchmarks.peer.NetworkNamespace;
+import dev.troupe.consistency.machine.MachineLimits;
 import dev.troupe.consistency.machine.MachineSystem;
 import dev.troupe.consistency.machine.Machines;
 import dev.troupe.consistency.machine.TestMachine;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +55,12 @@ public final class OperationsBenchmark implements Callable<Integer> {
     @Option(names = "--database-gb", description = "The database's size, or 0 for none. Default: ${DEFAULT-VALUE}.")
     private double gigabytes = 3;
 
+    @Option(
+            names = "--age",
+            paramLabel = "MINUTES",
+            description = "Uses small machines, and first gives them a month's work in this time.")
+    private int ageMinutes;
+
     @Option(names = "--dir", description = "For the log and the machines' disks. Default: ${DEFAULT-VALUE}.")
     private Path directory = Path.of("/var/lib/troupe-operations");
 
@@ -71,7 +79,8 @@ public final class OperationsBenchmark implements Callable<Integer> {
         KubectlProgram.matching(); // may need the network, which this thread leaves
         Path logFile = directory.resolve("operations.log");
         System.err.println("bench: actions and failures are logged in " + logFile);
-        Machines machines = new Machines(MachineSystem.chosen(), 3, disks);
+        Machines machines =
+                new Machines(MachineSystem.chosen(), 3, disks, ageMinutes > 0 ? Ageing.LIMITS : MachineLimits.NONE);
         try (var log = new PrintStream(new FileOutputStream(logFile.toFile(), true), true, StandardCharsets.UTF_8)) {
             if (!remove) {
                 run(new OperatedCluster(machines, log));
@@ -99,12 +108,17 @@ public final class OperationsBenchmark implements Callable<Integer> {
             }
         }
         if (!steps.stream().allMatch(this::isPossible)) {
-            throw new IllegalArgumentException("upgrade needs --upgrade-to, and the steps for volumes need a database");
+            throw new IllegalArgumentException(
+                    "age needs --age, upgrade needs --upgrade-to, and the steps for volumes need a database");
         }
     }
 
     private boolean isPossible(Step step) {
-        return step == Step.UPGRADE ? upgrade != null : gigabytes > 0 || !step.needsDatabase();
+        return switch (step) {
+            case AGE -> ageMinutes > 0;
+            case UPGRADE -> upgrade != null;
+            default -> gigabytes > 0 || !step.needsDatabase();
+        };
     }
 
     private void run(OperatedCluster cluster) throws IOException, InterruptedException, SQLException {
@@ -113,14 +127,15 @@ public final class OperationsBenchmark implements Callable<Integer> {
         for (String setting : List.of("keepalive_time=2", "keepalive_intvl=1", "keepalive_probes=3", "retries2=5")) {
             Subprocess.output("ip", "netns", "exec", cluster.machines().lan(), "sysctl", "net.ipv4.tcp_" + setting);
         }
-        cluster.install(deb);
+        Ageing ageing = new Ageing(cluster, Duration.ofMinutes(ageMinutes), directory.resolve("age.txt"));
+        cluster.install(deb, ageMinutes > 0 ? ageing.prepare() : "");
         String address = cluster.deploySite();
         CommitRecorder database = gigabytes > 0 ? cluster.deployDatabase(gigabytes) : null;
         cluster.awaitHealthy();
         System.out.println(cluster.shell(cluster.running(), "troupe --version") + ", site at " + address);
         System.out.println("Each client shows its failed and total attempts, and its longest outage.");
         System.out.printf(ROW, (Object[]) COLUMNS.split(","));
-        OperatorSteps operator = new OperatorSteps(cluster, new DatabaseCopies(cluster), address, upgrade);
+        OperatorSteps operator = new OperatorSteps(cluster, new DatabaseCopies(cluster), ageing, address, upgrade);
         List<Step> chosen = steps.isEmpty()
                 ? Stream.of(Step.values()).filter(this::isPossible).toList()
                 : steps;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 record OperatorSteps(
         OperatedCluster cluster,
         DatabaseCopies volumes,
+        Ageing ageing,
         String siteAddress,
         @Nullable Path upgrade) {
     private static final Duration REST = Duration.ofSeconds(15);
@@ -25,6 +26,7 @@ record OperatorSteps(
     /** In the default order. The standby copy comes late, because it stays and affects the steps after it. */
     enum Step {
         REST,
+        AGE,
         RESTART,
         KILL,
         ROLLOUT,
@@ -111,6 +113,7 @@ record OperatorSteps(
     void perform(Step step, TestMachine target) throws IOException, InterruptedException {
         switch (step) {
             case REST -> Thread.sleep(REST);
+            case AGE -> ageing.run();
             case RESTART -> {
                 for (TestMachine machine : cluster.machines().all()) {
                     restart(machine, "systemctl restart troupe");

@@ -27,11 +27,11 @@ public final class Machines implements AutoCloseable {
 
     /** Starts machines with the names m1, m2 and so on. */
     public Machines(MachineSystem system, int count) throws IOException {
-        this(system, count, Files.createTempDirectory(Path.of("/var/tmp"), "troupe-disks"));
+        this(system, count, Files.createTempDirectory(Path.of("/var/tmp"), "troupe-disks"), MachineLimits.NONE);
     }
 
     /** Adopts the machines that an earlier process has left in the directory {@code disks}, or creates them there. */
-    public Machines(MachineSystem system, int count, Path disks) throws IOException {
+    public Machines(MachineSystem system, int count, Path disks, MachineLimits limits) throws IOException {
         this.disks = disks;
         lan = "troupe-lan-" + Integer.toHexString(disks.hashCode());
         if (!exists(lan)) {
@@ -43,7 +43,8 @@ public final class Machines implements AutoCloseable {
         for (int number = 1; number <= count; number++) {
             String host = lan + '-' + number;
             String address = SUBNET + (FIRST_ADDRESS + number - 1);
-            TestMachine machine = new TestMachine(system, "m" + number, address, host, disks.resolve("m" + number));
+            TestMachine machine =
+                    new TestMachine(system, "m" + number, address, host, disks.resolve("m" + number), limits);
             machines.add(machine);
             if (!machine.hasPower()) {
                 plugIn(machine);

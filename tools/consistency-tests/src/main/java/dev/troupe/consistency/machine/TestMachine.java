@@ -43,10 +43,13 @@ public final class TestMachine implements AutoCloseable {
     private final String address;
     private final String namespace;
     private final Path disk;
+    private final MachineLimits limits;
     private @Nullable ProcessHandle container;
 
     /** Creates a machine, or adopts the one that has this disk. Its network namespace must exist when it starts. */
-    TestMachine(MachineSystem system, String name, String address, String namespace, Path disk) throws IOException {
+    TestMachine(MachineSystem system, String name, String address, String namespace, Path disk, MachineLimits limits)
+            throws IOException {
+        this.limits = limits;
         this.name = name;
         this.address = address;
         this.namespace = namespace;
@@ -60,6 +63,7 @@ public final class TestMachine implements AutoCloseable {
         for (String folder : List.of("upper", "work", "root", "troupe")) {
             Files.createDirectories(disk.resolve(folder));
         }
+        limits.mountDisk(file(DATA));
         String layers = "lowerdir=" + system.files() + ",upperdir=" + disk.resolve("upper") + ",workdir="
                 + disk.resolve("work");
         Machines.onHost(
@@ -98,6 +102,9 @@ public final class TestMachine implements AutoCloseable {
 
     /** A file of the machine, as this host sees it. */
     public Path file(String path) {
+        if (path.startsWith(SHARED)) {
+            return disk.resolveSibling("shared" + path.substring(SHARED.length()));
+        }
         return path.startsWith(DATA)
                 ? disk.resolve("troupe" + path.substring(DATA.length()))
                 : disk.resolve("root" + path);
@@ -119,7 +126,7 @@ public final class TestMachine implements AutoCloseable {
                 "--system-call-filter=add_key keyctl bpf",
                 // overlayfs does not accept another overlayfs as its upper layer.
                 "--bind=" + disk.resolve("troupe") + ":" + DATA,
-                "--bind=" + Files.createDirectories(disk.resolveSibling("shared")) + ":" + SHARED,
+                "--bind=" + Files.createDirectories(file(SHARED)) + ":" + SHARED,
                 "--bind=/dev/net/tun",
                 "--bind=/dev/fuse",
                 "--bind=/dev/kmsg",
@@ -130,6 +137,7 @@ public final class TestMachine implements AutoCloseable {
             command.add("--bind-ro=" + System.getProperty("java.home"));
         }
         command.add("--boot");
+        command.addAll(0, limits.launcher(disk));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(Path.of("/dev/null").toFile())
@@ -254,6 +262,7 @@ public final class TestMachine implements AutoCloseable {
             ProcessExit.await(before, BOOT);
         }
         container = null;
+        MachineLimits.release(disk);
         Machines.onHost("sh", "-ec", DETACH_LOOP_DEVICES, "sh", file(DATA).toString());
     }
 
@@ -262,6 +271,7 @@ public final class TestMachine implements AutoCloseable {
     public void close() {
         endProcesses();
         TestLogs.keep(name, file("/var/log/journal"));
+        MachineLimits.unmountDisk(file(DATA));
         Machines.onHost("umount", "--lazy", file("/").toString());
     }
 }
