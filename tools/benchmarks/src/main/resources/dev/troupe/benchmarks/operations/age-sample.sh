@@ -27,20 +27,23 @@ sizes() {
     of "$name" ls task | count "$name: threads"
     of "$name" ls fd | count "$name: open files"
   done
+  # A histogram stops its JVM, so the machines take turns.
   for name in node proxy; do
-    printf 'GC.class_histogram\nVM.metaspace basic scale=1\n' | "$JAVA_HOME/bin/jcmd" "${processes[$name]}" -f /dev/stdin |
+    printf 'GC.class_histogram\nVM.metaspace basic scale=1\n' | flock . "$JAVA_HOME/bin/jcmd" "${processes[$name]}" -f /dev/stdin |
       tee "$HOSTNAME-$name-$1.txt" | awk -v name="$name" '
         /^ *[0-9]+: / && !/Filler/ {heap += $3}
         /Both:.* used/ && !seen++ {print heap / 2^20, name ": live heap MiB"; print $2 / 2^20, name ": metaspace MiB"}
         END {exit !seen}' || exit
   done
   local data=/var/lib/troupe/node
-  du -kx --max-depth=2 $data /run/troupe | awk '{print $1 / 1024, "MiB in", $2}'
-  du --inodes -x --max-depth=2 $data /run/troupe | awk '{print $1, "files in", $2}'
+  named() { grep -vE '[0-9a-f]{8}-'; } # the directories of single objects count in their parents
+  du -kx --max-depth=2 $data /run/troupe | named | awk '{print $1 / 1024, "MiB in", $2}'
+  du --inodes -x --max-depth=2 $data /run/troupe | named | awk '{print $1, "files in", $2}'
+  find $data/pods/volume-copies/btrfs | count "files in the pool"
   du -sk --exclude=age /mnt/shared | awk '{print $1 / 1024, "MiB in the backup target"}'
   pgrep . | count processes
   count mounts </proc/1/mountinfo
-  losetup -n | count "loop devices of all machines"
+  losetup --all | count "loop devices of all machines"
   ip -o link show type veth | count "veth devices"
   find /sys/fs/cgroup -type d | count cgroups
   nft list ruleset | count "lines of nftables"
