@@ -32,7 +32,7 @@ public final class ArchiveWriter {
     /** Names that are further ahead of the clock come from a wrong one. */
     private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
 
-    private static final Duration EXPIRE_EVERY = Duration.ofHours(1);
+    private static final Duration DRAFT_LIFETIME = Duration.ofHours(1);
 
     /** A large file that changes all the time must not fill the place. */
     private static final long CONFIGURATION_BYTES_A_SECOND = 64 << 10;
@@ -154,8 +154,8 @@ public final class ArchiveWriter {
 
     private void expire() throws IOException {
         Instant now = clock.instant();
-        if (!refused && !isWithin(EXPIRE_EVERY, expired)) {
-            archive.deleteDrafts(now.minus(EXPIRE_EVERY));
+        if (!refused && !isWithin(settings.expireEvery(), expired)) {
+            archive.deleteDrafts(now.minus(DRAFT_LIFETIME));
             List<BackupFile> fulls = archive.fulls();
             if (!fulls.isEmpty() && !fulls.getLast().time().equals(newestSeen.full())) {
                 newestSeen = new Sighting(fulls.getLast().time(), nanos.getAsLong());

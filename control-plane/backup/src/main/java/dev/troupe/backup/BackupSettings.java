@@ -34,6 +34,11 @@ public record BackupSettings(
         }
     }
 
+    /** How often old backups are deleted: hourly, or as often as new ones are made. */
+    Duration expireEvery() {
+        return interval.toHours() > 0 ? Duration.ofHours(1) : interval;
+    }
+
     /** @param root a control node's whole configuration */
     public static BackupSettings from(Config root) {
         Config config = root.getConfig("troupe.backup");

@@ -27,7 +27,6 @@ import org.slf4j.LoggerFactory;
 /** A control node's access to the volumes in its backup target. It holds nothing open between calls. */
 public final class VolumeArchives implements VolumeArchive {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeArchives.class);
-    private static final Duration EXPIRE_EVERY = Duration.ofHours(1);
 
     private final BackupSettings settings;
     private final BackupPlace place;
@@ -127,7 +126,7 @@ public final class VolumeArchives implements VolumeArchive {
     /** Volumes reach as far back as the objects, whose expiry allows for a clock that has jumped. */
     private void expire(VolumeRepository volumes, Instant oldestState) {
         Instant now = clock.instant();
-        if (Duration.between(expired, now).abs().compareTo(EXPIRE_EVERY) < 0) {
+        if (Duration.between(expired, now).abs().compareTo(settings.expireEvery()) < 0) {
             return;
         }
         try {

@@ -333,4 +333,16 @@ class ITArchive extends ShippedJournal {
             }
         }
     }
+
+    @Test
+    void frequentBackupsExpireAsOften() throws Exception {
+        ArchiveWriter writer = writer(clock, Duration.ofMinutes(5));
+        writer.ship(head);
+        for (int i = 0; i < 8; i++) {
+            clock.advance(Duration.ofMinutes(5));
+            write(1);
+            writer.backUpIfDue(head);
+        }
+        assertThat(fulls()).containsExactly(head - 2, head - 1, head);
+    }
 }

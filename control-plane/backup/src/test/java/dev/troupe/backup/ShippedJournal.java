@@ -113,12 +113,16 @@ abstract class ShippedJournal {
     }
 
     ArchiveWriter writer(InstantSource time) throws IOException {
+        return writer(time, Duration.ofDays(1));
+    }
+
+    ArchiveWriter writer(InstantSource time, Duration interval) throws IOException {
         BackupSettings.Node node = new BackupSettings.Node("a", folder.resolve("data"), pki, pki.resolve("ca.key"));
         return new ArchiveWriter(
                 archive(),
                 new DatabaseBackupSource(() -> Snapshot.open(database, RowCipher.NONE)),
                 new Spool(folder.resolve("spool")),
-                new BackupSettings(Optional.of(place), SHIP, Duration.ofDays(1), Duration.ofDays(2), true, node),
+                new BackupSettings(Optional.of(place), SHIP, interval, interval.multipliedBy(2), true, node),
                 time,
                 () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
     }
