@@ -10,7 +10,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ApiException;
+import dev.troupe.persistence.database.Database;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.persistence.support.Recorder;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
@@ -23,6 +26,7 @@ import dev.troupe.protocol.history.JournalRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -288,5 +292,22 @@ class ITCompaction {
 
         assertThat(history().compact(6).deleted()).isZero();
         assertThat(differences(node)).isEmpty();
+    }
+
+    @Test
+    void theLedgerForgetsWritersWhoseHistoryIsGone() throws Exception {
+        write();
+        HistoryLedger ledger = new HistoryLedger(1);
+        try (Database open = new Database(() -> database, Duration.ofSeconds(30), 1);
+                Snapshot snapshot = Snapshot.open(open, RowCipher.NONE)) {
+            ledger.follow(snapshot);
+        }
+        assertThat(ledger).extracting("sources").isNotEqualTo(Map.of());
+        history().compact(12);
+        try (Database open = new Database(() -> database, Duration.ofSeconds(30), 1);
+                Snapshot snapshot = Snapshot.open(open, RowCipher.NONE)) {
+            ledger.follow(snapshot);
+        }
+        assertThat(ledger).extracting("sources").isEqualTo(Map.of());
     }
 }

@@ -215,4 +215,18 @@ class NetworkPolicyAgentTest {
 
         await().atMost(TIMEOUT).until(() -> last().contains("10.17.2.7"));
     }
+
+    @Test
+    void forgetsWhatItHasReportedOfADeletedPod() {
+        cluster.create(Builders.node("here"));
+        cluster.create(Sketch.policyObject("default", "deny", "{podSelector: {}}"));
+        begin();
+        for (int reports : List.of(1, 2)) {
+            cluster.create(Builders.pod("default", "web").onNode("there"));
+            cluster.edit(POD, pod -> pod.withObject("/status").put("podIP", "odd"));
+            await().atMost(TIMEOUT)
+                    .until(() -> events.messages("LeftOutOfRules").size() == reports);
+            cluster.erase(POD);
+        }
+    }
 }

@@ -38,7 +38,7 @@ public final class TokenSecretController implements Reconciler<ResourceKey> {
     private final Map<ResourceKey, StoredObject> secrets = new HashMap<>();
     private final Map<ResourceKey, Set<ResourceKey>> byAccount = new HashMap<>();
 
-    private TokenSecretController(Controller.Context context, TokenIssuer issuer, Supplier<String> certificate) {
+    TokenSecretController(Controller.Context context, TokenIssuer issuer, Supplier<String> certificate) {
         this.writer = new ObjectWriter(context, "tokens-controller");
         this.issuer = issuer;
         this.certificate = certificate;
