@@ -69,12 +69,14 @@ final class LocalVolumeDeletions {
         if (!store.deleteIfEmpty(name) && orphans.size() < MAX_LISTED) {
             OrphanedVolume orphan = new OrphanedVolume(name, store.content(name).toString());
             orphans.add(orphan);
-            if (listed.contains(orphan)) {
-                // Older versions delete a volume without an object if its policy allows. Not in the first round, in
-                // which
-                // the notice of a deletion may be under way.
+            // In the first round, the notice of a deletion may be under way.
+            boolean isFirstRound = !listed.contains(orphan);
+            boolean mayBeReclaimed = store.policy(name).equals(LocalVolumeStore.DELETE);
+            if (!isFirstRound) {
+                // Older versions delete a volume without an object if its policy allows.
                 store.setPolicy(name, "");
-            } else {
+            }
+            if (mayBeReclaimed ? !isFirstRound : isFirstRound) {
                 LOG.warn(
                         "volume {} has no PersistentVolume; its content stays in {}. See troupe volume --help",
                         name,

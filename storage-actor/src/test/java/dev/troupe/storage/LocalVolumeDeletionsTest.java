@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -24,8 +26,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** When a node deletes the content of a local volume. A restore is a cluster with other objects, and the same files. */
 @SuppressWarnings("NullAway.Init") // JUnit sets the folder before each test
@@ -284,5 +289,30 @@ class LocalVolumeDeletionsTest {
         assertThat(mount(createdAfter.apply(0)))
                 .as("the pod for which it was made")
                 .isEmptyDirectory();
+    }
+
+    @Test
+    void warnsOnceAndOnlyWhenNoNoticeCanBeUnderWay() {
+        var logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(LocalVolumeDeletions.class);
+        List<String> lines = new CopyOnWriteArrayList<>();
+        var appender = new AppenderBase<ILoggingEvent>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                lines.add(event.getFormattedMessage());
+            }
+        };
+        appender.start();
+        logger.addAppender(appender);
+        try {
+            removeVolume();
+            for (int warnings : List.of(0, 1, 1)) {
+                volumes.lookAfterVolumes();
+                assertThat(lines)
+                        .filteredOn(line -> line.contains("its content stays in " + folder))
+                        .hasSize(warnings);
+            }
+        } finally {
+            logger.detachAppender(appender);
+        }
     }
 }
