@@ -195,6 +195,15 @@ public final class NftablesProxier implements HostPorts {
         }
     }
 
+    /** Backends may have changed while the node was away. */
+    private void forgetAllBut(Set<UdpConntrackEntry> wanted) {
+        try {
+            forget(wanted.isEmpty() ? List.of() : UdpConntrackEntry.outdated(connections.translated(), wanted));
+        } catch (IOException e) {
+            LOG.warn("clients may keep sending to a deleted backend: {}", Failures.text(e));
+        }
+    }
+
     private void forget(Collection<UdpConntrackEntry> stale) {
         for (UdpConntrackEntry flow : stale) {
             try {
@@ -261,6 +270,10 @@ public final class NftablesProxier implements HostPorts {
         try {
             ruleset.apply(script);
             applied = wanted;
+            if (!complete) {
+                Set<UdpConntrackEntry> flows = services.all().udp();
+                executor.execute(() -> forgetAllBut(flows));
+            }
             complete = true;
             openLoopback();
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package dev.troupe.service.adapter;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.service.plan.UdpConntrackEntry;
@@ -9,10 +10,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Deletes conntrack entries with conntrack-tools' {@code conntrack}. */
 public final class ConntrackCommand implements ConntrackTable {
     private static final String NOTHING_DELETED = "0 flow entries";
+    private static final Pattern FLOW =
+            Pattern.compile(" dst=(\\S+) sport=\\d+ dport=(\\d+) .*src=(\\S+) dst=\\S+ sport=(\\d+)");
 
     private final IpFamily family;
     private final List<String> command;
@@ -30,9 +36,7 @@ public final class ConntrackCommand implements ConntrackTable {
 
     @Override
     public void forget(UdpConntrackEntry flow) throws IOException {
-        List<String> line = new ArrayList<>(command);
-        line.addAll(List.of("-D", "-f", family.apiName().toLowerCase(Locale.ROOT)));
-        line.addAll(List.of("-p", "udp", "--orig-port-dst", Integer.toString(flow.port())));
+        List<String> line = forUdp("-D", "--orig-port-dst", Integer.toString(flow.port()));
         if (!flow.address().isEmpty()) {
             line.addAll(List.of("--orig-dst", flow.address()));
         }
@@ -47,5 +51,24 @@ public final class ConntrackCommand implements ConntrackTable {
                 throw e;
             }
         }
+    }
+
+    @Override
+    public Set<UdpConntrackEntry> translated() throws IOException {
+        return FLOW.matcher(Subprocess.output(forUdp("-L", "--dst-nat"), ""))
+                .results()
+                .map(flow -> new UdpConntrackEntry(
+                        IpAddress.parse(flow.group(1)).toString(),
+                        Integer.parseInt(flow.group(2)),
+                        IpAddress.parse(flow.group(3)).toString(),
+                        Integer.parseInt(flow.group(4))))
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> forUdp(String action, String... filter) {
+        List<String> line = new ArrayList<>(command);
+        line.addAll(List.of(action, "-f", family.apiName().toLowerCase(Locale.ROOT), "-p", "udp"));
+        line.addAll(List.of(filter));
+        return line;
     }
 }

@@ -100,7 +100,7 @@ public final class ServiceTables {
     }
 
     /** The content for all Services. */
-    ServiceTable all() {
+    public ServiceTable all() {
         return effective(wanted.keySet());
     }
 

@@ -3,10 +3,12 @@ package dev.troupe.service.plan;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One flow of UDP packets through a Service. The kernel keeps its entry as long as packets arrive, even if the backend
@@ -52,6 +54,18 @@ public record UdpConntrackEntry(String address, int port, String backend, int ba
             }
         }
         return stale;
+    }
+
+    /** Those of the kernel's flows that go to a Service, but to none of its present backends. */
+    public static List<UdpConntrackEntry> outdated(Set<UdpConntrackEntry> tracked, Set<UdpConntrackEntry> wanted) {
+        Set<UdpConntrackEntry> served =
+                wanted.stream().map(UdpConntrackEntry::toAny).collect(Collectors.toSet());
+        return tracked.stream()
+                .map(flow -> served.contains(flow.toAny())
+                        ? flow
+                        : new UdpConntrackEntry("", flow.port, flow.backend, flow.backendPort))
+                .filter(flow -> served.contains(flow.toAny()) && !wanted.contains(flow))
+                .toList();
     }
 
     /** All flows to the same address and port. */

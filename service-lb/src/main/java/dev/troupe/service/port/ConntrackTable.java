@@ -2,6 +2,7 @@ package dev.troupe.service.port;
 
 import dev.troupe.service.plan.UdpConntrackEntry;
 import java.io.IOException;
+import java.util.Set;
 
 /** The kernel's connection tracking in the network namespace of this node. */
 @FunctionalInterface
@@ -13,4 +14,9 @@ public interface ConntrackTable {
      * @throws IOException if the host refuses
      */
     void forget(UdpConntrackEntry flow) throws IOException;
+
+    /** The UDP flows whose destination is translated. Blocking. */
+    default Set<UdpConntrackEntry> translated() throws IOException {
+        return Set.of();
+    }
 }

@@ -86,6 +86,7 @@ class ITServices {
                 new NftCommand(List.of("ip", "netns", "exec", node)),
                 new ConntrackCommand(family, List.of("ip", "netns", "exec", node, "conntrack")),
                 () -> {});
+        packets.keepEarlierRules();
         packets.replaceAll(List.of()).toCompletableFuture().join();
     }
 
@@ -245,6 +246,11 @@ class ITServices {
             // Nobody has to wait until the kernel's entry expires.
             await().until(() -> say(inside, CLUSTER_IP, 80).equals("10.89.1.3"));
             await().until(() -> say(far, "192.0.2.1", NODE_PORT).equals("10.89.1.3"));
+
+            install(true); // the backend is replaced while the node restarts
+            balance("udp", NODE_PORT_ONLY, 0, List.of("10.89.1.2"));
+            await().until(() -> say(inside, CLUSTER_IP, 80).equals("10.89.1.2"));
+            await().until(() -> say(far, "192.0.2.1", NODE_PORT).equals("10.89.1.2"));
         }
     }
 
