@@ -21,20 +21,22 @@ final class LinkRules {
             table inet troupe_chaos {
               set peers { type ipv4_addr; flags timeout; }
               set peers6 { type ipv6_addr; flags timeout; }
-                set unplugged { type ifname; flags timeout; }
+              set unplugged { type ifname; flags timeout; }
               chain arriving {
                 type filter hook prerouting priority -350; policy accept;
                 tcp dport 22 accept
+                icmpv6 type != { echo-request, echo-reply } accept
                 ip saddr @peers drop
-                    ip6 saddr @peers6 meta l4proto != ipv6-icmp drop
-                iifname @unplugged meta l4proto != ipv6-icmp drop
+                ip6 saddr @peers6 drop
+                iifname @unplugged drop
               }
               chain leaving {
                 type filter hook postrouting priority 350; policy accept;
                 tcp sport 22 accept
+                icmpv6 type != { echo-request, echo-reply } accept
                 ip daddr @peers drop
-                    ip6 daddr @peers6 meta l4proto != ipv6-icmp drop
-                oifname @unplugged meta l4proto != ipv6-icmp drop
+                ip6 daddr @peers6 drop
+                oifname @unplugged drop
               }
             }
             """;
