@@ -12,7 +12,7 @@ count() { echo "$(wc -l) $1"; }
 
 # of PROCESS COMMAND FILE: runs the command on that file below /proc, for each pid.
 of() { for pid in ${processes[$1]}; do "$2" "/proc/$pid/$3"; done; }
-ticks() { of "$1" cat stat | awk '{sum += $14 + $15} END {print sum + 0}'; }
+ticks() { of "$1" cat stat | awk '{sum += $14 + $15 + $16 + $17} END {print sum + 0}'; }
 
 idle() {
   declare -A before

@@ -55,7 +55,7 @@ break_off() {
 
 round() {
   local namespace=--namespace=round-$1
-  server=192.168.133.$((81 + $1 % 3)):6443
+  server=192.168.133.$((81 + $1 % 80 % 3)):6443 # one for each kind, so that all series of metrics exist early
   apply age-round.yaml "$1"
   apply age-kind.yaml "$1"
   head -c 1M /dev/urandom >image/content
