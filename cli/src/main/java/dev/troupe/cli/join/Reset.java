@@ -16,6 +16,7 @@ import dev.troupe.node.pod.SystemdSlices;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.server.network.HostNetwork;
 import dev.troupe.server.settings.NodeFile;
+import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.dns.StandInProcess;
 import dev.troupe.service.proxy.ProxyProcess;
@@ -108,6 +109,10 @@ public final class Reset {
 
     /** Stops the node's containers, its own runtime and the embedded database, and clears the host's network; files stay. */
     public void stop() throws IOException {
+        if (Files.exists(layout.containerd())
+                || UserRuntimeRecord.in(layout.data()).isPresent()) {
+            LabelledAddresses.clear(); // first, because no other node takes an address that answers
+        }
         new BirdProcess(layout.run()).stop();
         ProxyProcess.endAll(layout.run(), Duration.ZERO);
         new StandInProcess(layout.run()).end();

@@ -46,7 +46,7 @@ public final class LocalNode {
         process().kill();
         killDatabase();
         new NodeCleanup(directory, cluster, node).stop();
-        // The namespace stays, but a real machine would lose the addresses of proxies.
+        // The namespace stays, but a real machine would lose the addresses of load balancers.
         Command.run(List.of("ip", "-n", bridge.namespace(node), "addr", "flush", "dynamic"));
     }
 

@@ -117,9 +117,10 @@ final class Balancers {
                 "load balancer's address: another node answers after %d ms%n", (System.nanoTime() - began) / 1_000_000);
     }
 
-    /** The restarted node has its address again, and no other node has it. */
-    void movedBack(String address, String node) {
-        SeveralNodes.awaitTrue(address + " is back", () -> holders(address).equals(List.of(node)) && answers(address));
+    /** The address does not return to the restarted node, because that would break its connections. */
+    void stayedAway(String address, String node) {
+        SeveralNodes.awaitTrue(address + " answers", () -> answers(address));
+        assertThat(holders(address)).hasSize(1).doesNotContain(node);
         kubectl.run("delete", "deployment", "front");
         addresses.keySet().forEach(service -> kubectl.run("delete", "service", service));
         SeveralNodes.awaitTrue("nobody has the address", () -> holders(address).isEmpty());

@@ -322,7 +322,7 @@ class ITWorkerNodes {
                 () -> api.get(NODES + "node-3").json().at("/spec/taints").isEmpty());
         new WorkerNetwork(cluster, kubectl).bothKindsOfVtep();
         asking.join();
-        balancers.movedBack(moving, "node-3");
+        balancers.stayedAway(moving, "node-3");
     }
 
     @Test

@@ -100,7 +100,7 @@ public final class LabelledAddresses implements BalancerLink {
     @Override
     public void give(String address) {
         if (IpAddress.parse(address).isV4()) {
-            run("ip", "addr", "del", address + "/32", "dev", "lo", "label", LABEL);
+            run("ip", "addr", "flush", "to", address + "/32", "dev", "lo", "label", LABEL);
         } else if (marked().get(address) instanceof String device) {
             run("ip", "addr", "del", LinkAnnouncer.single(address), "dev", device);
         }

@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 final class AddressUpdater {
     private static final Logger LOG = LoggerFactory.getLogger(AddressUpdater.class);
     private static final Step LIST = new Step(Action.LIST, "");
-    private static final Duration RENEWAL = Duration.ofSeconds(10);
+    private static final Duration RENEWAL = Duration.ofSeconds(30);
+
+    /** Renewals wait for the next update if this one has so many steps, because it holds up failovers. */
+    private static final int BUSY_STEPS = 8;
 
     private final BalancerLink link;
     private final LongSupplier nanoTime;
@@ -83,7 +86,9 @@ final class AddressUpdater {
         for (String address : desired) {
             boolean keeps = kept.contains(address);
             Long last = renewed.get(address);
-            boolean wrongLifetime = last == null ? keeps : !keeps || nanoTime.getAsLong() - last > RENEWAL.toNanos();
+            boolean wrongLifetime = last == null
+                    ? keeps
+                    : !keeps || (steps.size() < BUSY_STEPS && nanoTime.getAsLong() - last > RENEWAL.toNanos());
             Step add = new Step(keeps ? Action.KEEP : Action.ADD, address);
             Step announce = new Step(Action.ANNOUNCE, address);
             // An address may have been added, but not announced.

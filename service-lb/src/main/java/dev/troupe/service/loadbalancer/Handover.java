@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two sides of a move of a proxy's address. All methods block. */
+/** The two sides of a move of a load balancer's address. All methods block. */
 public final class Handover {
     /** The file in a node's runtime directory which says that its machine shuts down. */
     private static final String NOTICE = "withdraw-addresses";
@@ -32,7 +32,7 @@ public final class Handover {
     private Handover() {}
 
     /**
-     * Gives the addresses of proxies away before the machine shuts down, and waits until other nodes have them. Meanwhile the
+     * Gives the addresses away before the machine shuts down, and waits until other nodes have them. Meanwhile the
      * packet rules serve the clients that still send to this machine.
      *
      * @param run the node's runtime directory
@@ -53,13 +53,15 @@ public final class Handover {
                 if (System.nanoTime() - begun > SETTLING.toNanos()) {
                     link.kept().forEach(link::give); // the node's JVM has not done it
                 }
-                waiting.removeIf(address -> !link.held().contains(address) && link.answers(address));
+                waiting.removeIf(address -> System.nanoTime() - begun < TIMEOUT.toNanos()
+                        && !link.held().contains(address)
+                        && link.answers(address));
             }
             if (!waiting.isEmpty()) {
                 LOG.warn("no other node answers at {}", waiting);
             }
         } catch (IOException | UncheckedIOException e) {
-            LOG.warn("cannot hand over the addresses of Ingresses and Gateways: {}", Failures.text(e));
+            LOG.warn("cannot hand over the load balancer addresses: {}", Failures.text(e));
         }
         Thread.sleep(SETTLING);
     }
@@ -79,9 +81,10 @@ public final class Handover {
      * that machine is dead: then clients are better off with a reset.
      *
      * @param former the addresses of the former holder's Node
+     * @param released whether that node has said that it removes the address
      */
-    static boolean prepare(BalancerLink link, String address, List<String> former) {
-        if (IntStream.range(0, PINGS).anyMatch(_ -> link.answers(address))) {
+    static boolean prepare(BalancerLink link, String address, List<String> former, boolean released) {
+        if (!released && IntStream.range(0, PINGS).anyMatch(_ -> link.answers(address))) {
             return false;
         }
         former.stream()

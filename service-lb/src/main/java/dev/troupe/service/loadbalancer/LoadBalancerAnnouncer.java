@@ -39,10 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds the load balancers' addresses that are assigned to this node, and announces them on the link. Nodes send each
- * other heartbeats on the link itself; each address belongs to one of the nodes that are present. A silent node loses its
- * addresses to others within {@link #SILENCE}, long before the cluster considers it dead. That is harmless if it lives,
- * because every node forwards packets for every Service to its pods. The addresses of Ingresses and Gateways move only
- * if they must: see {@link ProxyAddresses}.
+ * other heartbeats on the link itself; an address moves only if it must: see {@link ClaimedAddresses}. Older versions
+ * assign each address by its hash to one of the nodes that they have heard within {@link #SILENCE}.
  */
 public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAnnouncer.Command> {
     private static final FailureLog FAILURES =
@@ -56,7 +54,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             task -> Thread.ofPlatform().daemon().name("troupe-ping").start(task);
 
     private final Parts parts;
-    private final ProxyAddresses proxyAddresses;
+    private final ClaimedAddresses claims;
     private final Set<String> probing = new HashSet<>();
     private final AddressUpdater addresses;
     private final AnnouncerPeers neighbours = new AnnouncerPeers(SILENCE);
@@ -70,7 +68,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private long lastBeat = begun;
     private long lastLease = begun;
     private boolean adopted;
-    private final Map<String, Set<String>> proxies = new HashMap<>();
+    private final Map<String, Set<String>> eligible = new HashMap<>();
     private Set<String> older = Set.of();
     private boolean complete;
     private boolean busy;
@@ -145,7 +143,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private LoadBalancerAnnouncer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.proxyAddresses = new ProxyAddresses(parts.node());
+        this.claims = new ClaimedAddresses(parts.node());
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
                 parts.feed(),
@@ -203,20 +201,20 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             announceAll = true;
         }
         if (now - lastBeat > BalancerLink.LIFETIME.toNanos()) {
-            proxyAddresses.releaseAll();
+            claims.releaseAll();
         }
         lastBeat = now;
         if (parts.lease().valid()) {
             lastLease = now;
         }
+        look(); // first, so that the claim tells of a release at once
         if (!leaving) {
-            parts.beats().send(proxyAddresses.claim(priority()));
+            parts.beats().send(claims.claim(priority()));
             parts.beats().send(false);
         }
         if (complete && ownNode != null) {
             parts.report().update(ownNode, services::isInPool);
         }
-        look();
     }
 
     private int priority() {
@@ -229,7 +227,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private void claimed(String address, AddressClaim claim) {
         if (nodeNames.get(address) instanceof String node && !node.equals(parts.node())) {
             neighbours.claimed(node);
-            proxyAddresses.heard(node, claim, System.nanoTime());
+            if (claims.heard(node, claim, System.nanoTime())) {
+                look();
+            }
         }
     }
 
@@ -237,21 +237,22 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         busy = false;
         if (found.kept() instanceof Set<String> kept) {
             adopted = true;
-            proxyAddresses.take(kept, System.nanoTime());
+            claims.take(kept, System.nanoTime());
         } else if (found.failure() instanceof Throwable failure) {
             FAILURES.warn("list", "the load balancer addresses", failure);
         }
     }
 
     private void probe(String address) {
-        List<String> former = proxyAddresses
-                .lastHolder(address)
+        List<String> former = claims.lastHolder(address)
                 .flatMap(node -> parts.feed().find(ResourceKey.clusterScoped(Resources.NODES, node)))
                 .map(node -> node.asNode().status().internalIPs())
                 .orElse(List.of());
+        boolean released = claims.isReleased(address);
         getContext()
                 .pipeToSelf(
-                        CompletableFuture.supplyAsync(() -> Handover.prepare(parts.link(), address, former), PINGS),
+                        CompletableFuture.supplyAsync(
+                                () -> Handover.prepare(parts.link(), address, former, released), PINGS),
                         (free, failure) -> new Probed(address, Boolean.TRUE.equals(free), failure));
     }
 
@@ -260,7 +261,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         if (probed.failure() instanceof Throwable failure) {
             FAILURES.warn("probe", probed.address(), failure);
         } else if (probed.free()) {
-            proxyAddresses.take(Set.of(probed.address()), System.nanoTime());
+            claims.take(Set.of(probed.address()), System.nanoTime());
             look();
         }
     }
@@ -333,7 +334,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             older = olderNow;
             assign(now);
         }
-        ProxyAddresses.Decision decision = proxyAddresses.decide(proxies, priority(), now);
+        ClaimedAddresses.Decision decision = claims.decide(eligible, priority(), now);
         decision.vacant().stream().filter(probing::add).forEach(this::probe);
         Set<String> desired = new TreeSet<>(mine);
         desired.addAll(decision.held());
@@ -348,20 +349,18 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         getContext().pipeToSelf(underWay, Looked::new);
     }
 
-    /** Finds this node's ordinary addresses, and the nodes that can serve each address of proxies. */
+    /** Finds the nodes that can serve each address, and this node's addresses by the rule of older versions. */
     private void assign(long now) {
-        // An address that becomes one of proxies stays here.
-        proxyAddresses.take(mine, now);
+        // An address stays here when the last older node is upgraded.
+        claims.take(mine, now);
         mine = new TreeSet<>();
-        proxies.clear();
+        eligible.clear();
         for (BalancedServices.Address address : services.addresses()) {
             String text = address.ip().toString();
             Set<String> candidates = candidates(address);
             // An older version takes an address whoever claims it, so all nodes must follow its rule.
-            if (!address.routed() && !address.proxies().isEmpty() && Collections.disjoint(candidates, older)) {
-                Set<String> nodes = new HashSet<>(address.proxies());
-                nodes.removeAll(excluded);
-                proxies.put(text, nodes);
+            if (!address.routed() && Collections.disjoint(candidates, older)) {
+                eligible.put(text, eligibleNodes(address));
             } else if (AddressAssignment.owner(text, candidates)
                     .filter(parts.node()::equals)
                     .isPresent()) {
@@ -370,7 +369,16 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         // A machine answers for its own addresses itself.
         machineAddresses.values().forEach(mine::removeAll);
-        machineAddresses.values().forEach(proxies.keySet()::removeAll);
+        machineAddresses.values().forEach(eligible.keySet()::removeAll);
+    }
+
+    private Set<String> eligibleNodes(BalancedServices.Address address) {
+        Set<String> nodes = new HashSet<>(address.proxies());
+        if (nodes.isEmpty()) {
+            nodes.addAll(address.local() ? address.readyNodes() : machineAddresses.keySet());
+        }
+        nodes.removeAll(excluded);
+        return nodes;
     }
 
     private Set<String> candidates(BalancedServices.Address address) {

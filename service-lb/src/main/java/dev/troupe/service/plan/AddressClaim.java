@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node tells the others on its link about the addresses of proxies, with each heartbeat.
+ * What a node tells the others on its link about the addresses of load balancers, with each heartbeat.
  *
  * @param priority only the nodes with the highest one may hold an address
  * @param addresses those that the node holds

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AddressUpdaterTest {
@@ -126,11 +128,23 @@ class AddressUpdaterTest {
     @Test
     void renewsALifetimeUntilTheNodeLeaves() {
         Set<String> one = Set.of("192.0.2.1");
-        for (int seconds : new int[] {5, 6, 20}) {
+        for (int seconds : new int[] {15, 16, 40}) {
             addresses.update(one, one, false);
             now += Duration.ofSeconds(seconds).toNanos();
         }
         addresses.leave();
         assertThat(host.steps).containsExactly("keep 192.0.2.1", "keep 192.0.2.1");
+    }
+
+    @Test
+    void renewsManyAddressesInSeveralUpdates() {
+        Set<String> many = IntStream.range(0, 12).mapToObj(i -> "192.0.2." + i).collect(Collectors.toSet());
+        addresses.update(many, many, false);
+        now += Duration.ofMinutes(1).toNanos();
+        for (int renewals : new int[] {8, 4, 0}) {
+            host.steps.clear();
+            addresses.update(many, many, false);
+            assertThat(host.steps).hasSize(renewals);
+        }
     }
 }

@@ -29,7 +29,7 @@ import java.util.concurrent.Executors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/** The JVM of a node in {@link ITProxyAddresses}, with its announcer and its packet rules. Both Nodes are NotReady. */
+/** The JVM of a node in {@link ITClaimedAddresses}, with its announcer and its packet rules. Both Nodes are NotReady. */
 final class AnnouncingNode {
     private AnnouncingNode() {}
 
@@ -81,7 +81,7 @@ final class AnnouncingNode {
         LoadBalancerAnnouncer.Parts parts = new LoadBalancerAnnouncer.Parts(
                 name,
                 link,
-                MulticastHeartbeats.open("10.0.0." + name, ITProxyAddresses.BEAT_PORT),
+                MulticastHeartbeats.open("10.0.0." + name, ITClaimedAddresses.BEAT_PORT),
                 new MachineAddressReport(Set::of, cluster, InstantSource.system()),
                 cluster,
                 () -> true,

@@ -110,6 +110,7 @@ class LoadBalancerAnnouncerTest {
                 "announcer");
         try {
             await().atMost(Duration.ofSeconds(30)).until(() -> held.equals(Set.of("192.0.2.3")));
+            assertThat(kept).as("the address of a Service outlives the JVM").containsExactly("192.0.2.3");
             assertThat(cluster.existing(ResourceKey.clusterScoped(Resources.NODES, "here"))
                             .asNode()
                             .metadata()

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Runs a node's JVM, or follows a running one, and outlives it. When the node's lease expires (because the JVM has
-# exited, hangs, or has lost the connection to the other nodes), the watchdog removes the shared address and the
-# addresses of load balancers, and stops the pods that ask for it, because other nodes may then replace them. It restarts
-# a JVM that it runs itself if the other nodes had declared the node dead.
+# exited, hangs, or has lost the connection to the other nodes), the watchdog removes the shared address and stops
+# the pods that ask for it, because other nodes may then replace them. It restarts a JVM that it runs itself if the other
+# nodes had declared the node dead.
 #
 #   watchdog.sh STATE EXCLUSIVE CGROUPS ADDRESS COMMAND…
 #   watchdog.sh STATE EXCLUSIVE CGROUPS ADDRESS --follow PID
@@ -79,15 +79,16 @@ stop_pod() {
     # 0 stands for a process of another PID namespace.
     [ "$found" = 0 ] || kill -KILL "$found" 2>/dev/null
   done
+  stopped=true
   echo "watchdog: stopped pod $1, because this node has had no lease for $((-left_ms)) ms"
   echo "$((-left_ms))" >"$exclusive/.stopped-$1"
 }
 
 # Stops the pods whose time without a lease is over. Called repeatedly, because new containers may be starting. Sets
-# "listed" if there are such pods, and "pending" if some still have time.
+# "listed" if there are such pods, "pending" if some still have time, and "stopped" if it has stopped one.
 stop_due_pods() {
   local file after_ms
-  listed=false pending=false
+  listed=false pending=false stopped=false
   for file in "$exclusive"/*; do
     listed=true
     look_at_lease
@@ -128,6 +129,12 @@ withdraw() {
   ip addr del "$single" dev "$device" 2>/dev/null
 }
 
+# Removes the addresses of load balancers that match the filter $1 of ip.
+withdraw_balancers() {
+  ip addr flush dev lo "$1" label lo:troupe 2>/dev/null
+  ip -o -6 addr show "$1" | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
+}
+
 while :; do
   look_at_lease
   if ((left_ms > 0)); then
@@ -138,10 +145,9 @@ while :; do
     stop_due_pods # first, because the programs below can take longer than the other nodes wait
     if $held; then
       [ "$address" = - ] || withdraw
-      # The addresses of load balancers, which other nodes have already taken over. Those of proxies have a lifetime, and stay.
-      ip addr flush dev lo permanent label lo:troupe 2>/dev/null
-      ip -o -6 addr show permanent | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
+      withdraw_balancers permanent # nodes of older versions have already taken these over
     fi
+    ! $stopped || withdraw_balancers dynamic # the packet rules would send clients to the stopped pod
     held=false
     if $listed; then wait_ms=200; else wait_ms=1000; fi
   fi

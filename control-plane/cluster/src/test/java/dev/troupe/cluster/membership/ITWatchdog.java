@@ -258,6 +258,16 @@ class ITWatchdog {
 
     @Test
     void leavesTheAddressesThatHaveALifetime() throws Exception {
+        Files.delete(exclusive.resolve(uid));
+        assertThat(addressesAfterTheLease()).contains("192.0.2.2", "fd00::2").doesNotContain("192.0.2.1", "fd00::1");
+    }
+
+    @Test
+    void removesAllAddressesWhenItStopsAPod() throws Exception {
+        assertThat(addressesAfterTheLease()).contains("127.0.0.1").doesNotContain("192.0.2.", "fd00::");
+    }
+
+    private String addressesAfterTheLease() throws Exception {
         Watchdog.write(folder.resolve("watchdog.sh"));
         String script = """
             ip link set lo up
@@ -270,9 +280,6 @@ class ITWatchdog {
             """.formatted(folder, state, exclusive, root);
         assertThat(start(List.of("unshare", "--net", "sh", "-ec", script)).waitFor())
                 .isZero();
-        assertThat(folder.resolve("addresses"))
-                .content()
-                .contains("192.0.2.2", "fd00::2")
-                .doesNotContain("192.0.2.1", "fd00::1");
+        return Files.readString(folder.resolve("addresses"));
     }
 }

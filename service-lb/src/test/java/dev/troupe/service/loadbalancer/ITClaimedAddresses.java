@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real connections to an address of each family. The test's sockets stand for the proxies, which outlive the nodes' JVMs. */
-class ITProxyAddresses {
+class ITClaimedAddresses {
     static final int BEAT_PORT = 7946;
 
     private static final List<String> ADDRESSES = List.of("10.0.0.200", "fd00::200");

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which addresses of proxies this node holds (ADR 116). An address stays with the node that claims it. If no node does,
+ * Decides which addresses this node holds (ADR 116). An address stays with the node that claims it. If no node does,
  * one node is its successor, and takes it unless a machine still answers there. Times are those of {@link System#nanoTime}.
  */
-final class ProxyAddresses {
+final class ClaimedAddresses {
     /** It can be short, because the end of a claim only starts the pings. */
     private static final Duration CLAIM_TIMEOUT = Duration.ofMillis(900);
 
@@ -33,13 +33,23 @@ final class ProxyAddresses {
      */
     record Decision(Set<String> held, Set<String> vacant, boolean contested) {}
 
-    ProxyAddresses(String self) {
+    ClaimedAddresses(String self) {
         this.self = self;
     }
 
-    void heard(String node, AddressClaim claim, long now) {
-        claims.put(node, new Heard(claim, now));
+    /** Returns whether the node has released an address. */
+    boolean heard(String node, AddressClaim claim, long now) {
+        Heard before = claims.put(node, new Heard(claim, now));
         claim.addresses().forEach(address -> lastHolders.put(address, node));
+        return before != null && !claim.addresses().containsAll(before.claim().addresses());
+    }
+
+    /** Whether the last holder of a vacant address has given it up. A starting node may have addresses that it does not claim. */
+    boolean isReleased(String address) {
+        return lastHolder(address)
+                .map(claims::get)
+                .filter(heard -> heard.claim().priority() != AddressClaim.UNAVAILABLE)
+                .isPresent();
     }
 
     /** The other node that has claimed the address last. */
@@ -61,13 +71,13 @@ final class ProxyAddresses {
         held.clear();
     }
 
-    /** @param proxies for each address, the nodes that can serve it */
-    Decision decide(Map<String, Set<String>> proxies, int priority, long now) {
+    /** @param eligible for each address, the nodes that can serve it */
+    Decision decide(Map<String, Set<String>> eligible, int priority, long now) {
         expire(now);
-        held.retainAll(proxies.keySet());
-        lastHolders.keySet().retainAll(proxies.keySet());
+        held.retainAll(eligible.keySet());
+        lastHolders.keySet().retainAll(eligible.keySet());
         Set<String> vacant = new HashSet<>();
-        proxies.forEach((address, nodes) -> {
+        eligible.forEach((address, nodes) -> {
             Set<String> candidates = candidates(nodes, priority);
             List<String> claimants = claimants(address);
             if (held.contains(address)) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ProxyAddressesTest {
+class ClaimedAddressesTest {
     private static final String ADDRESS = "192.0.2.1";
     private static final Set<String> ONE = Set.of(ADDRESS);
     private static final Set<String> NODES = Set.of("a", "b");
@@ -17,10 +17,10 @@ class ProxyAddressesTest {
     private static final String SECOND = FIRST.equals("a") ? "b" : "a";
     private static final AddressClaim HOLDS = new AddressClaim(AddressClaim.HEALTHY, ONE);
 
-    private final ProxyAddresses first = new ProxyAddresses(FIRST);
-    private final ProxyAddresses second = new ProxyAddresses(SECOND);
+    private final ClaimedAddresses first = new ClaimedAddresses(FIRST);
+    private final ClaimedAddresses second = new ClaimedAddresses(SECOND);
 
-    private static ProxyAddresses.Decision decide(ProxyAddresses node, Duration time) {
+    private static ClaimedAddresses.Decision decide(ClaimedAddresses node, Duration time) {
         return node.decide(Map.of(ADDRESS, NODES), AddressClaim.HEALTHY, time.toNanos());
     }
 
@@ -30,7 +30,7 @@ class ProxyAddressesTest {
         second.take(ONE, 0);
         first.heard(SECOND, HOLDS, 0);
         second.heard(FIRST, HOLDS, 0);
-        assertThat(decide(first, Duration.ZERO)).isEqualTo(new ProxyAddresses.Decision(ONE, Set.of(), true));
+        assertThat(decide(first, Duration.ZERO)).isEqualTo(new ClaimedAddresses.Decision(ONE, Set.of(), true));
         assertThat(decide(second, Duration.ZERO).held()).isEmpty();
     }
 
@@ -40,7 +40,7 @@ class ProxyAddressesTest {
         first.heard(SECOND, HOLDS, 0);
         first.take(ONE, 0);
         second.heard(FIRST, first.claim(AddressClaim.HEALTHY), 0);
-        assertThat(decide(first, Duration.ZERO)).isEqualTo(new ProxyAddresses.Decision(Set.of(), Set.of(), false));
+        assertThat(decide(first, Duration.ZERO)).isEqualTo(new ClaimedAddresses.Decision(Set.of(), Set.of(), false));
         assertThat(decide(second, Duration.ZERO).held()).isEqualTo(ONE);
     }
 
@@ -76,5 +76,17 @@ class ProxyAddressesTest {
                 .allSatisfy(claim -> assertThat(AddressClaim.read(claim.text())).contains(claim));
         assertThat(Set.of("", "troupe claim 1 ", "troupe claim 1 x ", "troupe claim 2 2 "))
                 .allSatisfy(text -> assertThat(AddressClaim.read(text)).isEmpty());
+    }
+
+    @Test
+    void onlyARunningHolderReleasesAnAddress() {
+        assertThat(first.heard(SECOND, HOLDS, 0)).isFalse();
+        assertThat(first.heard(SECOND, second.claim(AddressClaim.UNAVAILABLE), 0))
+                .isTrue();
+        assertThat(first.isReleased(ADDRESS)).isFalse();
+        first.heard(SECOND, second.claim(AddressClaim.HEALTHY), 0);
+        assertThat(first.isReleased(ADDRESS)).isTrue();
+        assertThat(decide(first, Duration.ofSeconds(1)).vacant()).isEqualTo(ONE);
+        assertThat(first.isReleased(ADDRESS)).isFalse();
     }
 }
