@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
@@ -45,6 +46,11 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
     private final List<FeedFilter> watched =
             new ArrayList<>(List.of(FeedFilter.of(Resources.CUSTOM_RESOURCE_DEFINITIONS)));
 
+    /** The index of the filter for each terminating definition's objects. */
+    private final Map<ResourceKey, Integer> emptying = new HashMap<>();
+
+    private final List<Integer> retired = new ArrayList<>();
+
     private DefinitionController(Controller.Context context) {
         this.context = context;
         this.writer = new ObjectWriter(context, "custom-resource-definition-controller");
@@ -57,6 +63,13 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
     @Override
     public List<FeedFilter> watched() {
         return watched;
+    }
+
+    @Override
+    public List<Integer> takeRetired() {
+        List<Integer> taken = List.copyOf(retired);
+        retired.clear();
+        return taken;
     }
 
     @Override
@@ -85,8 +98,9 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
                 queue.accept(other);
             }
         });
-        if (change.object().header().terminating()
-                && watched.stream().noneMatch(filter -> filter.resource().equals(key.name()))) {
+        if (change.type() == Change.Type.DELETED) {
+            Optional.ofNullable(emptying.remove(key)).ifPresent(retired::add);
+        } else if (change.object().header().terminating() && emptying.putIfAbsent(key, watched.size()) == null) {
             watched.add(FeedFilter.of(key.name()));
         }
     }

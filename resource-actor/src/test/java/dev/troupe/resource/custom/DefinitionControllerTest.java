@@ -9,6 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.resource.CountedFeed;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Instant;
@@ -22,6 +23,7 @@ class DefinitionControllerTest {
 
     private final ActorTestKit testKit = ActorTestKit.create();
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
+    private final CountedFeed feed = new CountedFeed(cluster);
 
     @AfterEach
     void stop() {
@@ -42,7 +44,7 @@ class DefinitionControllerTest {
 
     private void run() {
         testKit.spawn(DefinitionController.create(
-                new Controller.Context(cluster, cluster, new RecordedEvents(), InstantSource.system())));
+                new Controller.Context(cluster, feed, new RecordedEvents(), InstantSource.system())));
     }
 
     private JsonNode condition(ResourceKey definition, String type) {
@@ -89,5 +91,7 @@ class DefinitionControllerTest {
         await().until(() -> cluster.find(definition)
                 .map(object -> object.tree().at("/metadata/finalizers").isEmpty())
                 .orElse(true));
+        cluster.find(definition).ifPresent(_ -> cluster.erase(definition));
+        await("only the definitions are followed").until(() -> feed.open.get() == 1);
     }
 }

@@ -9,21 +9,17 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.resource.CountedFeed;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -121,62 +117,5 @@ class GarbageCollectorTest {
         cluster.remove(owner.key());
         await().until(() -> cluster.find(pod).isEmpty());
         assertThat(feed.open.get()).isEqualTo(open);
-    }
-
-    /** Counts open subscriptions; if broken, the next read of an object fails. */
-    private static final class CountedFeed implements ChangeFeed {
-        private final ChangeFeed real;
-        private final AtomicInteger open = new AtomicInteger();
-        private final AtomicBoolean broken = new AtomicBoolean();
-
-        CountedFeed(ChangeFeed real) {
-            this.real = real;
-        }
-
-        @Override
-        public long head() {
-            return real.head();
-        }
-
-        @Override
-        public CompletionStage<Void> await(long revision) {
-            return real.await(revision);
-        }
-
-        @Override
-        public CompletionStage<Long> catchUp() {
-            return real.catchUp();
-        }
-
-        @Override
-        public Optional<StoredObject> find(ResourceKey key) {
-            if (broken.getAndSet(false)) {
-                throw new IllegalStateException("a fault");
-            }
-            return real.find(key);
-        }
-
-        @Override
-        public Listing list(FeedFilter filter) {
-            return real.list(filter);
-        }
-
-        @Override
-        public Subscription subscribe(FeedFilter filter, long fromRevision, Subscriber subscriber) {
-            Subscription subscription = real.subscribe(filter, fromRevision, subscriber);
-            open.incrementAndGet();
-            return new Subscription() {
-                @Override
-                public void requestBookmark() {
-                    subscription.requestBookmark();
-                }
-
-                @Override
-                public void close() {
-                    open.decrementAndGet();
-                    subscription.close();
-                }
-            };
-        }
     }
 }
