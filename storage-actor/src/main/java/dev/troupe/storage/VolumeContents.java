@@ -60,8 +60,9 @@ public final class VolumeContents {
 
     /** Reads the PersistentVolume of the copy's source, which is on this node. */
     public void requireReadable(VolumeCopy copy) throws IOException {
+        boolean isUsed = users.isUsed(copy.sourceVolume());
         Optional<String> refusal = Optional.ofNullable(objects.volume(copy.sourceVolume()))
-                .flatMap(volume -> CopyPlan.refusal(copy, volume));
+                .flatMap(volume -> CopyPlan.refusal(copy, volume, isUsed));
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }

@@ -87,7 +87,10 @@ class ITVolumeCopies {
         nodes.closeVolume();
         assertThat(nodes.attempt("revert").message()).contains("until no pod has the volume mounted");
         assertThatThrownBy(() -> nodes.mount("n1", "b")).hasMessageContaining("is being moved or restored");
+        assertThat(nodes.order("undo", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).contains("a pod still has it mounted");
         nodes.unmount("n1", "a");
+        nodes.awaitPhase("undo", Phase.READY);
+        nodes.change("undo", "{'discard': true}");
         nodes.awaitPhase("revert", Phase.INSTALLED);
         nodes.openVolumeOn("n1");
         volume = nodes.mount("n1", "b");

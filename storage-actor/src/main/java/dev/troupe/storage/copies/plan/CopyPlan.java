@@ -76,12 +76,18 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
 
     /**
      * Why the source must not copy its volume for this order. What a volume has left behind must not pass for its present content. And
-     * content that is being replaced must not overwrite a standby copy, or become the latest backup.
+     * content that is being replaced must not overwrite a standby copy, or become the latest backup. The snapshot that saves
+     * it must have the last writes, also those of a pod that the API no longer has.
+     *
+     * @param isUsed whether a pod on the source has the volume
      */
-    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume) {
+    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume, boolean isUsed) {
         String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
         if (!holder.isEmpty() && !holder.equals(copy.sourceNode())) {
             return Optional.of("the volume has moved to the node " + holder);
+        }
+        if (isUsed && copy.purpose() == Purpose.SNAPSHOT && VolumeHome.isClosed(volume)) {
+            return Optional.of("the volume is being moved or replaced, and a pod still has it mounted");
         }
         boolean isReplaced =
                 VolumeHome.isClosed(volume) || VolumeContent.of(volume).equals(VolumeContent.NEW);

@@ -43,6 +43,9 @@ final class VolumeInvariants {
         /** The last write of each second. */
         final NavigableMap<Instant, Content> seconds = new TreeMap<>();
 
+        /** The seconds in which the content was replaced. */
+        final Set<Instant> replaced = new HashSet<>();
+
         final NavigableMap<Long, Version> backups = new TreeMap<>();
 
         /** The newest copy, from the loss of the volume until its next write. */
@@ -109,6 +112,11 @@ final class VolumeInvariants {
 
     NavigableMap<Instant, Content> writesBySecond(String volume) {
         return history(volume).seconds;
+    }
+
+    /** If so, the last write of that second does not tell what the volume held at its start. */
+    boolean wasReplacedIn(String volume, Instant second) {
+        return history(volume).replaced.contains(second);
     }
 
     /** The volume's disk is gone. */
@@ -188,6 +196,7 @@ final class VolumeInvariants {
                 .filter(owner -> owner.type() == Type.REVERT || owner.type() == Type.RESTORE)
                 .ifPresent(owner -> {
                     history(copy.volume()).states.add(content);
+                    history(copy.volume()).replaced.add(world.instant().truncatedTo(ChronoUnit.SECONDS));
                     if (owner.type() == Type.REVERT
                             && owner.object()
                                     .metadata()
