@@ -34,6 +34,8 @@ public final class WorkQueue<K> {
     private final PriorityQueue<Delayed<K>> byTime = new PriorityQueue<>(Comparator.comparing(Delayed::at));
 
     private final Map<K, Integer> failures = new HashMap<>();
+    private Instant lastRead = Instant.MIN;
+    private Duration setBack = Duration.ZERO;
 
     /** @param name the controller in metrics; several queues may share it */
     public WorkQueue(String name, BackOff backOff, InstantSource clock) {
@@ -46,14 +48,14 @@ public final class WorkQueue<K> {
     public void add(K key) {
         delayed.remove(key);
         Map<K, Instant> waiting = taken.containsKey(key) ? addedMeanwhile : ready;
-        if (waiting.putIfAbsent(key, clock.instant()) == null) {
+        if (waiting.putIfAbsent(key, now()) == null) {
             metrics.added();
         }
     }
 
     /** Adds a key after {@code delay}, unless it is added earlier. */
     public void addAfter(K key, Duration delay) {
-        Instant at = clock.instant().plus(delay);
+        Instant at = now().plus(delay);
         Instant known = delayed.get(key);
         if (!ready.containsKey(key) && !addedMeanwhile.containsKey(key) && (known == null || at.isBefore(known))) {
             delayed.put(key, at);
@@ -75,14 +77,14 @@ public final class WorkQueue<K> {
         if (next == null) {
             return null;
         }
-        Instant now = clock.instant();
+        Instant now = now();
         taken.put(next.getKey(), now);
         metrics.taken(Duration.between(next.getValue(), now));
         return next.getKey();
     }
 
     private void addDue() {
-        Instant now = clock.instant();
+        Instant now = now();
         for (Delayed<K> next = byTime.peek(); next != null && !next.at().isAfter(now); next = byTime.peek()) {
             byTime.remove();
             if (delayed.remove(next.key(), next.at())) {
@@ -110,7 +112,7 @@ public final class WorkQueue<K> {
     private void end(K key) {
         Instant since = taken.remove(key);
         if (since != null) {
-            metrics.done(Duration.between(since, clock.instant()));
+            metrics.done(Duration.between(since, now()));
         }
         Instant added = addedMeanwhile.remove(key);
         if (added != null) {
@@ -132,11 +134,21 @@ public final class WorkQueue<K> {
             byTime.remove();
             next = byTime.peek();
         }
-        return next == null ? null : Duration.between(clock.instant(), next.at());
+        return next == null ? null : Duration.between(now(), next.at());
     }
 
     /** The number of keys that wait or are being reconciled. */
     public int size() {
         return ready.size() + taken.size() + delayed.size();
+    }
+
+    /** It follows the clock ahead but not back, which would hold up every delayed key for as long. */
+    private Instant now() {
+        Instant read = clock.instant();
+        if (read.isBefore(lastRead)) {
+            setBack = setBack.plus(read.until(lastRead));
+        }
+        lastRead = read;
+        return read.plus(setBack);
     }
 }

@@ -6,6 +6,8 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.Metrics;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WorkQueueTest {
@@ -106,5 +108,16 @@ class WorkQueueTest {
 
     private static double metric(String name) {
         return Metrics.value(name, "name", "counted");
+    }
+
+    @Test
+    void aClockThatIsSetBackDoesNotHoldUpDelayedKeys() {
+        AtomicLong seconds = new AtomicLong(1000);
+        WorkQueue<String> nodes = new WorkQueue<>("test", BackOff.USUAL, () -> Instant.ofEpochSecond(seconds.get()));
+        nodes.addAfter("node", SECOND);
+        seconds.set(400);
+        assertThat(nodes.untilDue()).isEqualTo(SECOND);
+        seconds.set(401);
+        assertThat(nodes.take()).isEqualTo("node");
     }
 }
