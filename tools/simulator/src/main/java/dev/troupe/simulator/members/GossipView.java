@@ -93,12 +93,26 @@ final class GossipView implements Gossip {
         jvm.clock.every(ProbingFailureDetector.GOSSIP_INTERVAL.toMillis(), () -> {
             for (Jvm member : joined.members) {
                 if (member != jvm
-                        && answers(member)
+                        && scenario.network.connects(jvm.machine, member.machine)
                         && scenario.now() >= Math.max(jvm.machine.congestedUntil, member.machine.congestedUntil)) {
-                    detector(member.gossip.self).heartbeat();
+                    askForHeartbeat(member);
                 }
             }
         });
+    }
+
+    /** A paused JVM finds the request in its connection when it goes on. */
+    private void askForHeartbeat(Jvm member) {
+        Runnable answer = () -> {
+            if (answers(member)) {
+                detector(member.gossip.self).heartbeat();
+            }
+        };
+        if (member.clock.runs()) {
+            answer.run();
+        } else {
+            member.clock.post(0, () -> jvm.clock.post(0, answer));
+        }
     }
 
     /** Leaves in order, unless its entities do not come to rest. Blocks. */
