@@ -60,9 +60,12 @@ public final class VolumeContents {
 
     /** Reads the PersistentVolume of the copy's source, which is on this node. */
     public void requireReadable(VolumeCopy copy) throws IOException {
+        String hostname = Optional.ofNullable(objects.node(copy.sourceNode()))
+                .map(VolumeHome::hostname)
+                .orElse(copy.sourceNode());
         boolean isUsed = users.isUsed(copy.sourceVolume());
         Optional<String> refusal = Optional.ofNullable(objects.volume(copy.sourceVolume()))
-                .flatMap(volume -> CopyPlan.refusal(copy, volume, isUsed));
+                .flatMap(volume -> CopyPlan.refusal(copy, volume, hostname, isUsed));
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }

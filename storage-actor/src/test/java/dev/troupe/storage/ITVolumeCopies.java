@@ -87,7 +87,9 @@ class ITVolumeCopies {
         nodes.closeVolume();
         assertThat(nodes.attempt("revert").message()).contains("until no pod has the volume mounted");
         assertThatThrownBy(() -> nodes.mount("n1", "b")).hasMessageContaining("is being moved or restored");
-        assertThat(nodes.order("undo", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}").message()).contains("a pod still has it mounted");
+        assertThat(nodes.order("undo", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
+                        .message())
+                .contains("a pod still has it mounted");
         nodes.unmount("n1", "a");
         nodes.awaitPhase("undo", Phase.READY);
         nodes.change("undo", "{'discard': true}");
@@ -109,6 +111,12 @@ class ITVolumeCopies {
         nodes.openVolumeOn("n2");
         assertThatThrownBy(() -> nodes.mount("n1", "c")).hasMessageContaining("has moved to the node n2");
         assertBegins(nodes.mount("n2", "c"), last);
+        nodes.closeVolume();
+        assertThat(nodes.order("late", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
+                        .message())
+                .contains("has moved to another node");
+        nodes.change("late", "{'discard': true}");
+        nodes.openVolumeOn("n2");
 
         assertThat(nodes.orphans("n1")).isEmpty();
         assertThat(nodes.change("former", "{'discard': true}").phase()).isEqualTo(Phase.DISCARDED);

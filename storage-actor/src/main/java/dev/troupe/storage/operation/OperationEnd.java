@@ -137,6 +137,9 @@ final class OperationEnd {
                     operation.object().view(), claim.claim().key().name());
         }
         String time = operation.status("contentTime");
+        if (time.isEmpty() && operation.type() == VolumeOperation.Type.PROMOTE) {
+            return "@0"; // content of unknown age may be older than every snapshot
+        }
         return time.isEmpty() ? "" : "@" + Instant.parse(time).getEpochSecond();
     }
 

@@ -79,12 +79,16 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
      * content that is being replaced must not overwrite a standby copy, or become the latest backup. The snapshot that saves
      * it must have the last writes, also those of a pod that the API no longer has.
      *
+     * @param hostname the source's name in node affinities
      * @param isUsed whether a pod on the source has the volume
      */
-    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume, boolean isUsed) {
+    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume, String hostname, boolean isUsed) {
         String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
         if (!holder.isEmpty() && !holder.equals(copy.sourceNode())) {
             return Optional.of("the volume has moved to the node " + holder);
+        }
+        if (VolumeHome.isClosed(volume) && !VolumeHome.hostnames(volume).contains(hostname)) {
+            return Optional.of("the volume has moved to another node");
         }
         if (isUsed && copy.purpose() == Purpose.SNAPSHOT && VolumeHome.isClosed(volume)) {
             return Optional.of("the volume is being moved or replaced, and a pod still has it mounted");

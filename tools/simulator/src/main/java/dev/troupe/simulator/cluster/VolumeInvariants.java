@@ -252,6 +252,9 @@ final class VolumeInvariants {
             if (!history.is(content)) {
                 world.reached(VolumePath.A_PROMOTION_LOSES_WRITES);
             }
+            if (owner(volume).orElseThrow().status("copyName").isEmpty()) {
+                revertedAlone.add(content); // the user has asked for content of unknown age
+            }
             history.promoted = history.states.size();
             history.states.add(content);
         } else if (content != null

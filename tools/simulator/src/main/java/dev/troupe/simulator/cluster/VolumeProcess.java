@@ -155,7 +155,7 @@ final class VolumeProcess {
     private CompletionStage<Void> requireReadable(VolumeCopy copy) {
         return holding(
                 copy.sourceVolume(),
-                volume -> CopyPlan.refusal(copy, volume, disk.isUsed(copy.sourceVolume()))
+                volume -> CopyPlan.refusal(copy, volume, name(), disk.isUsed(copy.sourceVolume()))
                         .map(why -> CompletableFuture.<Void>failedFuture(new VolumeFailure(why)))
                         .orElse(completedFuture(null)));
     }

@@ -37,7 +37,7 @@ record VolumeUndos(World world, Journal journal, VolumeInvariants invariants, Li
             Map<Instant, Disk.Content> writes = invariants.writesBySecond(claim.volumeName());
             writes.forEach((moment, held) -> choose(claim, moment)
                     .filter(_ -> writes.containsKey(moment.minusSeconds(1)))
-.filter(_ -> !invariants.wasReplacedIn(claim.volumeName(), moment))
+                    .filter(_ -> !invariants.wasReplacedIn(claim.volumeName(), moment))
                     .filter(snapshot -> !files(snapshot).allMatch(file -> held.includes(file.content())))
                     .ifPresent(snapshot -> world.violated(
                             "an undo gives what the volume held", snapshot.name() + " is chosen for " + moment)));
