@@ -87,6 +87,8 @@ period() {
     echo round >&3
     bash "$0" round $((++number)) 3>&-
     kubectl -n work delete --wait=false --ignore-not-found "job/batch-$number" "namespace/round-$number" "crd/things$number.age.test"
+    # What is kept for a time follows the pace of the work, so the pace must not follow the host's load.
+    while ((SECONDS < (number - $1 * 100) * 20 && SECONDS < $2)); do sleep 1; done
   done
   kubectl delete namespaces --selector=age.test/passing --timeout=5m
   date
