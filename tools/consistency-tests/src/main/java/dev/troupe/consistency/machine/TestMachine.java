@@ -167,10 +167,11 @@ public final class TestMachine implements AutoCloseable {
                         + " mount -o remount,bind,rw \"$mount\" || mount -o remount,rw \"$mount\"; done 2>/dev/null; true");
     }
 
-    /** Its process 1. */
+    /** Its process 1. The launcher has other children for a moment. */
     private Optional<ProcessHandle> init() {
         return Optional.ofNullable(container).stream()
                 .flatMap(ProcessHandle::children)
+                .filter(child -> child.info().command().orElse("").contains("/systemd/"))
                 .findFirst();
     }
 
