@@ -11,7 +11,7 @@ dependencies=containerd,crun,runc,containernetworking-plugins,nftables,conntrack
 servers=nginx,postgresql-17,tini,busybox
 
 install_debian() {
-  debootstrap --variant=minbase --include="$system,$dependencies,wireguard-tools,$servers" trixie "$tree" "$mirror"
+  debootstrap --variant=minbase --include="$system,$dependencies,btrfs-progs,wireguard-tools,$servers" trixie "$tree" "$mirror"
   rm -f "$tree"/var/cache/apt/archives/*.deb
   cp -L "$tree/vmlinuz" "$tree/initrd.img" "$folder/"
 }

@@ -3,6 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.api.Json;
 import dev.troupe.consistency.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
@@ -38,13 +40,18 @@ final class KernelDrill {
         step("install and init", this::installs);
         step("restricted servers answer, reload and stop in order", this::runsServers);
         step("a volume grows in use", this::enlargesAVolume);
+        step("a snapshot", this::takesSnapshots);
+        step("the proxy's user and limits", this::confinesTheProxy);
         step("limits", this::obeysLimits);
         step("DNS behind systemd-resolved", this::resolvesAsOtherMachinesDo);
         step("ufw", this::opensOnlyWhatIsPublished);
         step("no Service takes SSH", this::keepsSsh);
         step("encryption", this::encrypts);
+        step("a move", this::movesVolumes);
+        Instant beforeReboot = Instant.now();
         step("reboot", this::survivesAReboot);
         step("power cut", this::survivesAPowerCut);
+        step("kept usage", () -> keepsUsage(beforeReboot));
         step("systemd's cgroup driver", this::joinsWithTheMachinesContainerd);
         step("evictions", this::evicts);
     }
@@ -63,7 +70,7 @@ final class KernelDrill {
         // Hardened machines, and those of Red Hat, filter strictly on every new device.
         vm.run("echo 'net.ipv4.conf.*.rp_filter = 1' >/etc/sysctl.d/60-strict.conf");
         vm.run("ufw allow 22,80,6443/tcp; ufw allow from " + peer.address() + "; ufw --force enable");
-        // The machine reaches no mirror, and has only what the package depends on.
+        // The machine reaches no mirror, and has only what the package depends on, btrfs-progs and wireguard-tools.
         vm.run("apt-get install -y --no-install-recommends /srv/troupe.deb; troupe --version");
         vm.run("troupe init --ignore-preflight-errors=NumCPU; systemctl enable --now troupe");
         Files.writeString(kubeconfig, vm.run("cat /etc/troupe/admin.conf"));
@@ -116,6 +123,64 @@ final class KernelDrill {
                 .startsWith("db\nFilesystem")
                 .containsPattern(" (1\\.9|2\\.0)G ");
         assertThat(sql("select count(*) from orders")).isEqualTo("1");
+    }
+
+    private void takesSnapshots() {
+        assertThat(vm.run("findmnt -rno TARGET -t btrfs")).contains("/var/lib/troupe/");
+        kubectl("apply", "-f", MANIFESTS + "snapshot.yaml");
+        awaitSnapshots("true");
+        sql("update orders set id = 7");
+        kubectl("apply", "-f", MANIFESTS + "copy.yaml");
+        eventually(() -> assertThat(sqlOfCopy("select id from orders")).isEqualTo("1"));
+        kubectl("-n", "shop", "annotate", "pvc", "-l", "app=copy", "local.troupe.dev/snapshots=every=1h,keep=1");
+        awaitSnapshots("true true true");
+        sqlOfCopy("update orders set id = 2");
+        assertThat(sql("select id from orders")).isEqualTo("7");
+    }
+
+    private void awaitSnapshots(String readiness) {
+        eventually(() -> assertThat(field("shop", "volumesnapshots", "..status.readyToUse"))
+                .isEqualTo(readiness));
+    }
+
+    private void confinesTheProxy() {
+        String proxy = vm.run("pgrep -u troupe-proxy").strip();
+        // systemd must neither end the proxy with the service, nor take the controllers from its group.
+        vm.run("systemctl daemon-reload; systemctl restart troupe");
+        assertThat(page(VM)).isEqualTo("first");
+        awaitServers("first");
+        assertThat(vm.run("pgrep -u troupe-proxy").strip()).isEqualTo(proxy);
+        assertThat(vm.run("cd /proc/" + proxy + "; test ! -e root/etc/troupe/admin.conf; cat status"))
+                .contains("NoNewPrivs:\t1", "CapBnd:\t0000000000000400");
+        assertThat(vm.run("cd /sys/fs/cgroup$(cut -d: -f3 /proc/" + proxy + "/cgroup); cat memory.max cpu.weight"))
+                .isEqualTo("536870912\n200\n");
+    }
+
+    private void movesVolumes() {
+        for (String node : List.of("m1", "vm")) {
+            sqlOfCopy("insert into orders values (3)");
+            String rows = sqlOfCopy("select id from orders");
+            vm.run("troupe volume move -n shop pvc/data-copy-0 --to " + node);
+            eventually(() -> assertThat(sqlOfCopy("select id from orders")).isEqualTo(rows));
+            assertThat(field("shop", "pod/copy-0", ".spec.nodeName")).isEqualTo(node);
+        }
+        kubectl("-n", "shop", "delete", "statefulset/copy");
+    }
+
+    private void keepsUsage(Instant until) {
+        String past = "/troupe/usage?namespace=shop&since=3h&until=" + until.truncatedTo(ChronoUnit.SECONDS);
+        for (String series : List.of(
+                "pod/db-0&metrics=cpu",
+                "pod/db-0&metrics=memory",
+                "pvc/data-db-0&metrics=volume",
+                "ingress/web&metrics=requests")) {
+            eventually(() -> assertThat(Json.read(kubectl("get", "--raw", past + "&object=" + series))
+                            .at("/series/0/points"))
+                    .as(series)
+                    .anyMatch(point -> point.path(1).asDouble() > 0));
+        }
+        eventually(() -> assertThat(kubectl("get", "--raw", "/api/v1/nodes/vm/proxy/metrics/cadvisor"))
+                .containsPattern("container_fs_writes_bytes_total.*pod=\"db-0\".*} [1-9]"));
     }
 
     private void obeysLimits() {
@@ -284,6 +349,10 @@ final class KernelDrill {
     /** Asks the database from nginx's pod, by the name of its Service. */
     private String sql(String statement) {
         return shop("deploy/web", "psql -h db -Atc '" + statement + "' postgres");
+    }
+
+    private String sqlOfCopy(String statement) {
+        return shop("copy-0", "psql -h /tmp -Atc '" + statement + "' postgres");
     }
 
     private String databaseLog() {

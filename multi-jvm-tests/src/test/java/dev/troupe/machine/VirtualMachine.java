@@ -51,12 +51,14 @@ final class VirtualMachine implements AutoCloseable {
         HostProgram.run("ip", "-n", lan, "link", "set", "vm", "master", "br0", "up");
     }
 
-    /** Installs Debian, unless an earlier run has done that. */
+    /** Installs Debian, unless an earlier run has done that with the same script. */
     static void makeSystem() throws IOException {
-        if (!Files.exists(SYSTEM.resolve("made"))) {
+        Path script = Path.of("src/test/resources/kernel/make-system.sh");
+        Path made = SYSTEM.resolve("made");
+        if (!Files.exists(made) || Files.mismatch(script, made) >= 0) {
             FileTrees.delete(SYSTEM);
-            HostProgram.run("src/test/resources/kernel/make-system.sh", SYSTEM.toString(), MachineSystem.mirror());
-            Files.createFile(SYSTEM.resolve("made"));
+            HostProgram.run(script.toString(), SYSTEM.toString(), MachineSystem.mirror());
+            Files.copy(script, made);
         }
     }
 
