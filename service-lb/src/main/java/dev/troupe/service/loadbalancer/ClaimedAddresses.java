@@ -83,8 +83,17 @@ final class ClaimedAddresses {
             if (held.contains(address)) {
                 candidates.removeIf(node -> !node.equals(self) && !claimants.contains(node));
             }
-            if (!AddressAssignment.owner(address, candidates).equals(Optional.of(self))) {
+            // A stale node does not learn that the pods of a local traffic policy have gone to another one.
+            boolean isOutranked = priority == AddressClaim.STALE
+                    && claimants.stream().anyMatch(node -> hasPriority(node, AddressClaim.HEALTHY));
+            boolean outranks = priority == AddressClaim.HEALTHY
+                    && !claimants.isEmpty()
+                    && claimants.stream()
+                            .allMatch(node -> hasPriority(node, AddressClaim.STALE) && !nodes.contains(node));
+            if (isOutranked || !AddressAssignment.owner(address, candidates).equals(Optional.of(self))) {
                 held.remove(address);
+            } else if (outranks) {
+                held.add(address);
             } else if (!held.contains(address) && claimants.isEmpty()) {
                 // After a whole lifetime, what answers is not a former holder, but perhaps a router.
                 boolean overdue =
@@ -97,6 +106,10 @@ final class ClaimedAddresses {
                 Set.copyOf(held),
                 vacant,
                 held.stream().anyMatch(address -> !claimants(address).isEmpty()));
+    }
+
+    private boolean hasPriority(String node, int priority) {
+        return claims.get(node) instanceof Heard heard && heard.claim().priority() == priority;
     }
 
     private void expire(long now) {

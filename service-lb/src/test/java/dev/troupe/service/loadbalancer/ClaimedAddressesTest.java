@@ -89,4 +89,18 @@ class ClaimedAddressesTest {
         assertThat(decide(first, Duration.ofSeconds(1)).vacant()).isEqualTo(ONE);
         assertThat(first.isReleased(ADDRESS)).isFalse();
     }
+
+    @Test
+    void aStaleNodeYieldsToOneWhosePodItDoesNotKnow() {
+        Map<String, Set<String>> outdated = Map.of(ADDRESS, Set.of(FIRST));
+        first.take(ONE, 0);
+        first.heard(SECOND, second.claim(AddressClaim.HEALTHY), 0);
+        assertThat(first.decide(outdated, AddressClaim.STALE, 0).held()).isEqualTo(ONE);
+        second.heard(FIRST, first.claim(AddressClaim.STALE), 0);
+        assertThat(second.decide(Map.of(ADDRESS, Set.of(SECOND)), AddressClaim.HEALTHY, 0)
+                        .held())
+                .isEqualTo(ONE);
+        first.heard(SECOND, second.claim(AddressClaim.HEALTHY), 0);
+        assertThat(first.decide(outdated, AddressClaim.STALE, 0).held()).isEmpty();
+    }
 }
