@@ -133,7 +133,7 @@ final class KernelDrill {
         kubectl("apply", "-f", MANIFESTS + "copy.yaml");
         eventually(() -> assertThat(sqlOfCopy("select id from orders")).isEqualTo("1"));
         kubectl("-n", "shop", "annotate", "pvc", "-l", "app=copy", "local.troupe.dev/snapshots=every=1h,keep=1");
-        awaitSnapshots("true true true");
+        awaitSnapshots("true true true true");
         sqlOfCopy("update orders set id = 2");
         assertThat(sql("select id from orders")).isEqualTo("7");
     }
