@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.client.access.Ages;
 import dev.troupe.client.access.Columns;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -40,12 +41,14 @@ public record VolumeList(
         for (JsonNode claim : claims) {
             ObjectMetaView metadata = ObjectMetaView.of(claim);
             Long used = usedBytes.get(metadata.namespace() + '/' + metadata.name());
+            // The figure of a directory is that of its whole disk.
+            boolean isDirectory = metadata.annotation(SizeLimit.KEY).equals("none");
             rows.add(new String[] {
                 metadata.namespace(),
                 metadata.name(),
                 nodes.getOrDefault(VolumeClient.volumeName(claim), UNKNOWN),
                 claim.at("/status/capacity/storage").asText(UNKNOWN),
-                used == null ? UNKNOWN : size(used),
+                used == null || isDirectory ? UNKNOWN : size(used),
                 snapshots.map(all -> snapshot(claim, all, now)).orElse(UNKNOWN),
                 copies.map(all -> copy(claim, all, Purpose.STANDBY, now)).orElse(UNKNOWN),
                 copies.map(all -> copy(claim, all, Purpose.BACKUP, now)).orElse(UNKNOWN)
