@@ -213,7 +213,7 @@ USAGE
       ;;
     simulate)
       cat <<'USAGE'
-Usage: ./troupe simulate cluster|members|volumes [OPTIONS]
+Usage: ./troupe simulate cluster|members|rollouts|volumes [OPTIONS]
 Runs Troupe in simulated time with random faults, and checks its invariants.
   --seconds N       how long to try one seed after the other. Default: 60
   --from SEED       the first seed to try. Default: a new one

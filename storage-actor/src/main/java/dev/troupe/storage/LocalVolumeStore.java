@@ -59,6 +59,10 @@ final class LocalVolumeStore {
         return images;
     }
 
+    VolumeHandovers handovers() {
+        return new VolumeHandovers(policies);
+    }
+
     CopyPool pool() {
         return pool;
     }
@@ -104,6 +108,7 @@ final class LocalVolumeStore {
     Opened open(VolumeSpec.LocalVolume volume) throws IOException {
         String name = volume.volume();
         try (Held _ = hold(name)) {
+            handovers().forget(name);
             setPolicy(name, volume.policy());
             Path image = hasFile(volume) ? image(volume) : folders.resolve(name);
             if (volume.isBlock()) {
@@ -282,6 +287,7 @@ final class LocalVolumeStore {
             FileTrees.delete(folders.resolve(name + ".new"));
             growth.forget(images.find(name));
             images.delete(name);
+            handovers().forget(name);
             Files.deleteIfExists(policies.resolve(name));
         }
     }
@@ -302,6 +308,7 @@ final class LocalVolumeStore {
             } catch (DirectoryNotEmptyException hasContent) {
                 return false;
             }
+            handovers().forget(name);
             Files.deleteIfExists(policies.resolve(name));
         }
         return true;

@@ -90,13 +90,21 @@ public final class VolumeContents {
         return users.pods(volume);
     }
 
+    /** Lets a move read the last changes of its source. Only that move may then delete it. */
+    public void handOver(VolumeCopy copy) throws IOException {
+        try (CopyPrograms.Hold _ = hold(copy.sourceVolume())) {
+            requireClosed(copy.sourceVolume(), copy.form());
+            store.handovers().record(copy.sourceVolume(), copy.operation());
+        }
+    }
+
     /**
      * Call this with the volume held. A pod gets the volume only with the same lock, and only after it has read that the volume is
      * open. So from now on nothing writes to it until it is opened again.
      *
      * @throws IOException if the volume is open or still in use
      */
-    public void requireClosed(String volume, VolumeForm form) throws IOException {
+    void requireClosed(String volume, VolumeForm form) throws IOException {
         JsonNode object = objects.volume(volume);
         if (object == null || !VolumeHome.isClosed(object)) {
             throw new IOException("the volume " + volume + " is not closed");
@@ -124,6 +132,7 @@ public final class VolumeContents {
             if (copy.purpose() != VolumeCopy.Purpose.NEW || objects.volume(volume) != null) {
                 requireClosed(volume, copy.form());
             }
+            store.handovers().forget(volume);
             Path draft = isDirectory
                     ? unpack(file, volume)
                     : store.images().stage(file, volume, copy.isPooled() || isPooled(volume));
@@ -171,10 +180,12 @@ public final class VolumeContents {
         return volume != null && node != null && !VolumeHome.isOn(volume, node);
     }
 
-    /** Deletes the content unless the volume's PersistentVolume names this node. */
+    /** Deletes the content unless the volume's PersistentVolume names this node, or it may have changed since its move. */
     public void deleteIfElsewhere(VolumeCopy copy) throws IOException {
         try (CopyPrograms.Hold _ = hold(copy.volume())) {
-            if (copy.purpose() == VolumeCopy.Purpose.NEW ? objects.volume(copy.volume()) == null : isElsewhere(copy)) {
+            if (copy.purpose() == VolumeCopy.Purpose.NEW
+                    ? objects.volume(copy.volume()) == null
+                    : isElsewhere(copy) && store.handovers().has(copy.volume(), copy.operation())) {
                 requireUnused(copy.volume(), copy.form());
                 store.delete(copy.volume());
                 LOG.info("deleted the content of volume {}, as {} asks", copy.volume(), copy.name());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.volume.VolumeDeletion;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -118,6 +119,7 @@ class ITVolumeCopies {
         nodes.change("late", "{'discard': true}");
         nodes.openVolumeOn("n2");
 
+        nodes.restart("n1", 0);
         assertThat(nodes.orphans("n1")).isEmpty();
         assertThat(nodes.change("former", "{'discard': true}").phase()).isEqualTo(Phase.DISCARDED);
         assertThat(nodes.on("n1").volumes().contents().find("pv", form)).isEmpty();
@@ -218,6 +220,39 @@ class ITVolumeCopies {
         nodes.change("move", "{'discard': true}");
 
         assertThat(nodes.change("move", "{'discard': false}").phase()).isEqualTo(Phase.LOST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a pod", "a revert", "a pod and another move"})
+    void aMoveThatARestorationBringsBackKeepsWhatHasChangedSince(String change) throws IOException {
+        nodes = new CopyingNodes(folder, VolumeForm.DIRECTORY, false);
+        write(nodes.mount("n1", "a"), 100);
+        nodes.unmount("n1", "a");
+        nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}");
+        nodes.closeVolume();
+        nodes.order("move", Purpose.MOVE, "n2", "{'install': 'Latest', " + OF_VOLUME + "}");
+        if (change.equals("a revert")) {
+            nodes.order("revert", Purpose.REVERT, "n1", "{'install': 'AsItIs', " + OF_SNAPSHOT + "}");
+        } else {
+            nodes.openVolumeOn("n1");
+            write(nodes.mount("n1", "b"), 100);
+            nodes.unmount("n1", "b");
+        }
+        if (change.endsWith("another move")) {
+            nodes.closeVolume();
+            nodes.order("other", Purpose.MOVE, "n2", "{" + OF_VOLUME + "}");
+            nodes.cluster.edit(
+                    VolumeCopy.key("other"),
+                    tree -> tree.withObject("/metadata/labels").put(ReadySnapshot.OPERATION, "other"));
+            assertThat(nodes.change("other", "{'install': 'Latest'}").phase()).isEqualTo(Phase.INSTALLED);
+        }
+
+        nodes.openVolumeOn("n2");
+        assertThat(nodes.order("former", Purpose.FORMER, "n1", "{'discard': true}")
+                        .phase())
+                .isEqualTo(Phase.DISCARDED);
+        assertThat(nodes.on("n1").volumes().contents().find("pv", VolumeForm.DIRECTORY))
+                .isPresent();
     }
 
     @Test

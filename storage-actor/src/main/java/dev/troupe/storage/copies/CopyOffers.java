@@ -50,9 +50,7 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
 
         VolumeContents volumes = node.volumes();
         if (question.isLast()) {
-            try (CopyPrograms.Hold _ = volumes.hold(copy.sourceVolume())) {
-                volumes.requireClosed(copy.sourceVolume(), copy.form());
-            }
+            volumes.handOver(copy);
         }
         // A move needs no room on the node that it leaves.
         if (copy.purpose() == Purpose.MOVE

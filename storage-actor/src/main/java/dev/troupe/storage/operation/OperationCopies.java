@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The VolumeCopies of an operation that has started. */
 record OperationCopies(Facts facts, VolumeOperation operation) {
     /** Marks the copies whose objects this controller deletes once they are discarded. */
-    static final String LABEL = "local.troupe.dev/operation";
+    static final String LABEL = ReadySnapshot.OPERATION;
 
     /** The download of a backup. */
     static String fetchName(VolumeOperation operation, String volume) {

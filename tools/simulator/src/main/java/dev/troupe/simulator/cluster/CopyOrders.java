@@ -160,7 +160,7 @@ final class CopyOrders {
                             Objects.requireNonNull(disk.copies().get(copy.name()))
                                     .content());
                 }
-                case CopyAction.DeleteVolume(var copy) -> node.deleteIfElsewhere(copy.volume());
+                case CopyAction.DeleteVolume(var copy) -> node.deleteIfElsewhere(copy);
                 case CopyAction.MarkExecuted(var copy) ->
                     soon(() -> disk.marks().put(copy.name(), new CopyOnDisk.Executed()));
                 case CopyAction.MarkAbandoned(var copy) ->

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param copies the complete ones, by the names of their VolumeCopies
  * @param marks of the orders that have replaced or deleted a volume
+ * @param handovers the operations that have read the last changes of volumes
  * @param users the volumes that pods have mounted, by the uids of the pods
  */
 record Disk(
@@ -25,6 +26,7 @@ record Disk(
         Map<String, Version> copies,
         List<Content> setAside,
         Map<String, CopyOnDisk> marks,
+        Map<String, String> handovers,
         AtomicBoolean isFull,
         Map<String, Set<String>> users) {
     Disk() {
@@ -32,6 +34,7 @@ record Disk(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new ArrayList<>(),
+                new TreeMap<>(),
                 new TreeMap<>(),
                 new AtomicBoolean(),
                 new TreeMap<>());
@@ -83,7 +86,7 @@ record Disk(
     }
 
     void erase() {
-        List.of(volumes, copies, marks, users).forEach(Map::clear);
+        List.of(volumes, copies, marks, handovers, users).forEach(Map::clear);
         setAside.clear();
     }
 

@@ -91,6 +91,7 @@ final class VolumeProcess {
                 disk.volumes().computeIfAbsent(name, _ -> new Content(null));
             }
             require(name);
+            disk.handovers().remove(name);
             return completedFuture(null);
         });
     }
@@ -128,7 +129,10 @@ final class VolumeProcess {
                 throw new VolumeFailure("the order does not let it copy from " + name());
             }
             return asked.install() == VolumeCopy.Install.LATEST
-                    ? whileClosed(copy.sourceVolume(), () -> {}).thenApply(_ -> copy)
+                    ? whileClosed(
+                                    copy.sourceVolume(),
+                                    () -> disk.handovers().put(copy.sourceVolume(), copy.operation()))
+                            .thenApply(_ -> copy)
                     : completedFuture(copy);
         });
     }
@@ -182,6 +186,7 @@ final class VolumeProcess {
     CompletionStage<Void> install(VolumeCopy copy, Content content) {
         return whileClosed(copy.volume(), () -> {
             world.trace(() -> name() + " installs " + copy.name() + " with " + content);
+            disk.handovers().remove(copy.volume());
             Content old = disk.volumes().put(copy.volume(), content);
             if (old != null && copy.purpose() == VolumeCopy.Purpose.REVERT) {
                 invariants.reverted(copy, content);
@@ -202,11 +207,14 @@ final class VolumeProcess {
                 .thenApply(node -> !VolumeHome.isOn(volume, node));
     }
 
-    CompletionStage<Void> deleteIfElsewhere(String name) {
+    CompletionStage<Void> deleteIfElsewhere(VolumeCopy copy) {
+        String name = copy.volume();
         return holding(
                 name,
                 volume -> isElsewhere(volume).thenAccept(isElsewhere -> {
-                    if (isElsewhere && disk.volumes().containsKey(name)) {
+                    if (isElsewhere
+                            && disk.volumes().containsKey(name)
+                            && copy.operation().equals(disk.handovers().get(name))) {
                         requireUnused(name);
                         Content old = require(name);
                         disk.volumes().remove(name);

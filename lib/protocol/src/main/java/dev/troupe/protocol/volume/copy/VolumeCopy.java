@@ -80,6 +80,11 @@ public record VolumeCopy(JsonNode tree) {
         return ObjectMetaView.of(tree).name();
     }
 
+    /** The uid of the VolumeOperation that has ordered it; empty if there is none. */
+    public String operation() {
+        return ObjectMetaView.of(tree).labels().getOrDefault(ReadySnapshot.OPERATION, "");
+    }
+
     public Purpose purpose() {
         return Words.read(Purpose.class, spec("purpose")).orElse(Purpose.SNAPSHOT);
     }

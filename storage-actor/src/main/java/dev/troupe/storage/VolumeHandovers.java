@@ -1,0 +1,53 @@
+package dev.troupe.storage;
+
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records which move has read the last changes of a volume, until the volume changes again. The API cannot tell this, because a restore
+ * brings back the orders of a move without the writes that have followed. Call every method with the volume held.
+ */
+record VolumeHandovers(Path folder) {
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeHandovers.class);
+
+    /** The record is a symbolic link, which needs no block of a full disk. A failure does not stop the move. */
+    void record(String volume, String operation) {
+        try {
+            if (!has(volume, operation)) {
+                forget(volume);
+                DurableFiles.createDirectories(folder);
+                Files.createSymbolicLink(link(volume), target(operation));
+                FileTrees.forceOne(folder);
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot record the move of volume {}, so its content will stay on this node as an orphan",
+                    volume,
+                    e);
+        }
+    }
+
+    boolean has(String volume, String operation) throws IOException {
+        return Files.isSymbolicLink(link(volume))
+                && Files.readSymbolicLink(link(volume)).equals(target(operation));
+    }
+
+    void forget(String volume) throws IOException {
+        if (Files.deleteIfExists(link(volume))) {
+            FileTrees.forceOne(folder);
+        }
+    }
+
+    private Path link(String volume) {
+        return folder.resolve(volume + "@moved");
+    }
+
+    private static Path target(String operation) {
+        return Path.of("by-" + operation);
+    }
+}
