@@ -79,6 +79,8 @@ period() {
   trap 'echo failed >&3' ERR
   renew_leases 3>&- &
   trap 'kill $(jobs -p)' EXIT
+  # No setting shortens the life of Events, and the database could not level off before they expire.
+  kubectl delete --raw /api/v1/namespaces/work/events >/dev/null
   # A host gets few certificates in a week, so each period has a new one.
   kubectl -n work create ingress "shop-$1" --rule="shop-$1.example.com/*=app:80"
   kubectl -n work delete --ignore-not-found "ingress/shop-$(($1 - 2))" "secret/shop-$(($1 - 2))-troupe-tls"
