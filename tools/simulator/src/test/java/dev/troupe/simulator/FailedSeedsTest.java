@@ -22,9 +22,11 @@ class FailedSeedsTest {
 
     /**
      * A move that separates a pod's volumes, undos to discarded data, a backup of half a unit, a standby copy that seems old,
-     * a restored move that deletes later writes, a snapshot of what a volume has left behind, and a promotion that undo overlooks.
+     * a restored move that deletes later writes, a snapshot of what a volume has left behind, a promotion that undo overlooks,
+     * and a report that a restoration takes back unseen.
      */
-    static final List<Long> VOLUMES = List.of(9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L);
+    static final List<Long> VOLUMES =
+            List.of(9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L, 1798884547797L);
 
     /** A restart that counts as the next change, a change that is blamed for nodes that were cut off, and a clock that hides a dead node. */
     static final List<Long> ROLLOUTS = List.of(1798744473386L, 1798750968270L, 1798874197093L);

@@ -105,16 +105,29 @@ public final class CopyAgenda {
         return begun;
     }
 
-    /** A restoration of the cluster can take a report back, so finished orders are checked after each change of their status. */
+    /**
+     * A restoration of the cluster can take a report back, even before the node has seen it. So finished orders are checked until their
+     * status says so, and after each change of it.
+     */
     private Instant due(List<VolumeCopy> unit, Instant now) {
         return known.merge(
                         specs(unit),
                         new Known(now, 0, unit),
-                        (last, _) ->
-                                last.due().equals(Instant.MAX) && !last.orders().equals(unit)
-                                        ? new Known(now.plus(RECHECK), 0, unit)
-                                        : last)
+                        (last, _) -> last.due().equals(Instant.MAX)
+                                        && !(last.orders().equals(unit)
+                                                && unit.stream().allMatch(CopyAgenda::showsItsEnd))
+                                ? new Known(now.plus(RECHECK), 0, unit)
+                                : last)
                 .due();
+    }
+
+    private static boolean showsItsEnd(VolumeCopy copy) {
+        return switch (copy.phase()) {
+            case DISCARDED -> true;
+            case INSTALLED -> !copy.isToBeDiscarded();
+            case READY -> !copy.isToBeDiscarded() && copy.install() == Install.NOT_YET;
+            case PENDING, COPYING, LOST -> false;
+        };
     }
 
     public void makeAllDue() {

@@ -33,4 +33,11 @@ class CopyAgendaTest {
         agenda.failed(agenda.begin(orders("Copying"), NOW).getFirst(), NOW);
         assertThat(agenda.begin(orders("Copying"), NOW.minusSeconds(600))).hasSize(1);
     }
+
+    @Test
+    void repeatsAnOrderWhoseReportIsTakenBackUnseen() {
+        agenda.succeeded(agenda.begin(orders("Copying"), NOW).getFirst(), Instant.MAX);
+        assertThat(agenda.begin(orders("Copying"), NOW)).isEmpty();
+        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(10))).hasSize(1);
+    }
 }
