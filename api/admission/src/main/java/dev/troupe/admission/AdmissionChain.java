@@ -53,6 +53,7 @@ public final class AdmissionChain implements ObjectClient {
             Set.of(Resources.PODS, Resources.INGRESSES, Resources.PERSISTENT_VOLUME_CLAIMS);
 
     private final ObjectClient entities;
+    private final ChangeFeed feed;
     private final AppliedObjects applies;
     private final List<AdmissionPlugin> steps;
     private final MutatingAdmission mutation;
@@ -60,11 +61,13 @@ public final class AdmissionChain implements ObjectClient {
 
     private AdmissionChain(
             ObjectClient entities,
+            ChangeFeed feed,
             AppliedObjects applies,
             List<AdmissionPlugin> steps,
             MutatingAdmission mutation,
             ConnectAdmission connections) {
         this.entities = entities;
+        this.feed = feed;
         this.applies = applies;
         this.steps = List.copyOf(steps);
         this.mutation = mutation;
@@ -139,6 +142,7 @@ public final class AdmissionChain implements ObjectClient {
                 new CertificateRequests(written)));
         return new AdmissionChain(
                 new ValidatingAdmission(entities, feed, kinds, hooks, audit, limit),
+                feed,
                 new AppliedObjects(entities, kinds),
                 steps,
                 new MutatingAdmission(entities, feed, kinds, hooks, audit, limit),
@@ -186,6 +190,12 @@ public final class AdmissionChain implements ObjectClient {
     }
 
     private CompletionStage<WriteResponse> send(WriteRequest request) {
+        return PodReferences.hasUnknown(request, feed)
+                ? feed.catchUp().thenCompose(_ -> sendNow(request))
+                : sendNow(request);
+    }
+
+    private CompletionStage<WriteResponse> sendNow(WriteRequest request) {
         try {
             return mutation.concerns(request) ? mutation.write(request, this::filled, this::admit) : admit(request);
         } catch (ApiException e) {
