@@ -253,6 +253,8 @@ class ITVolumeCopies {
                 .isEqualTo(Phase.DISCARDED);
         assertThat(nodes.on("n1").volumes().contents().find("pv", VolumeForm.DIRECTORY))
                 .isPresent();
+        nodes.cluster.delete(VolumeCopy.key("former"));
+        assertThat(nodes.orphans("n1")).containsExactly("pv");
     }
 
     @Test

@@ -89,7 +89,7 @@ final class OperationEnd {
     private static Optional<NextStep> leftover(Facts facts, VolumeOperation operation) {
         String uid = operation.object().header().uid();
         return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
-                .filter(copy -> uid.equals(view(copy).operation()))
+                .filter(copy -> uid.equals(copy.header().labels().get(OperationCopies.LABEL)))
                 .filter(copy -> !view(copy).isToBeDiscarded())
                 .findFirst()
                 .map(copy -> view(copy).purpose() == VolumeCopy.Purpose.FORMER
