@@ -25,8 +25,8 @@ class FailedSeedsTest {
      * a restored move that deletes later writes, a snapshot of what a volume has left behind, a promotion that undo overlooks,
      * and a report that a restoration takes back unseen.
      */
-    static final List<Long> VOLUMES =
-            List.of(9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L, 1798884547797L);
+    static final List<Long> VOLUMES = List.of(
+            9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L, 1798884547797L, 1798885905585L);
 
     /** A restart that counts as the next change, a change that is blamed for nodes that were cut off, and a clock that hides a dead node. */
     static final List<Long> ROLLOUTS = List.of(1798744473386L, 1798750968270L, 1798874197093L);

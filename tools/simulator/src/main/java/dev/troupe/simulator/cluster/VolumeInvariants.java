@@ -76,6 +76,9 @@ final class VolumeInvariants {
     /** What users have put back without the pod's other volume. */
     private final Set<Content> revertedAlone = new HashSet<>();
 
+    /** The volumes that a failed operation has left closed on purpose. */
+    private final Set<String> leftClosed = new HashSet<>();
+
     private final Set<Long> moments = new HashSet<>();
     private boolean restored;
 
@@ -207,6 +210,14 @@ final class VolumeInvariants {
                 });
     }
 
+    /** Whether a failed operation has asked users to open the volume. If so, they accept that it may not match the other one. */
+    boolean acceptsOpening(String volume) {
+        if (leftClosed.contains(volume)) {
+            revertedAlone.add(disk(history(volume).home).volumes().get(volume));
+        }
+        return leftClosed.contains(volume);
+    }
+
     private Optional<VolumeOperation> owner(String volume) {
         return journal.all(Resources.VOLUME_OPERATIONS).stream()
                 .filter(operation -> !operation.metadata().finalizers().isEmpty())
@@ -224,6 +235,9 @@ final class VolumeInvariants {
                 VolumeOperation operation = new VolumeOperation(object);
                 if (operation.isFinished() && ended.add(object.header().uid())) {
                     finished(operation);
+                    if (operation.phase() == VolumeOperation.Phase.FAILED && operation.keepsClosed()) {
+                        leftClosed.addAll(operation.volumes());
+                    }
                 }
             }
             case Resources.VOLUME_COPIES -> {

@@ -287,8 +287,8 @@ final class VolumeOwners {
     }
 
     /**
-     * Does what only users can do: they promote the content that a restored cluster has forgotten, and unite the volumes of a
-     * pod after only one of them was promoted.
+     * Does what only users can do: they open what a failed revert has left closed, promote the content that a restored cluster has
+     * forgotten, and unite the volumes of a pod after only one of them was promoted.
      */
     void repair(Map<String, VolumeMachine> machines, boolean wasRestored) {
         List<VolumeOperation> operations = VolumeOperation.in(journal.feed(), NAMESPACE);
@@ -301,6 +301,16 @@ final class VolumeOwners {
                     .filter(machine -> machine.disk().volumes().containsKey(claim.volumeName()))
                     .map(VolumeMachine::name)
                     .toList();
+            if (VolumeHome.isClosed(claim.volume().view())
+                    && operations.stream()
+                            .allMatch(each ->
+                                    each.object().metadata().finalizers().isEmpty())
+                    && invariants.acceptsOpening(claim.volumeName())) {
+                ObjectNode patch = Json.object();
+                patch.withObject("/metadata/annotations").put(VolumeHome.HOLDER, home(claim));
+                users.patch(claim.volume().key(), patch.toString());
+                return;
+            }
             if (wasRestored && !having.isEmpty() && !having.contains(home(claim))) {
                 request(Type.PROMOTE, claim, Json.object().put("nodeName", having.getFirst()));
                 return;
