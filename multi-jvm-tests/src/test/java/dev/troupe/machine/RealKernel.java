@@ -32,6 +32,7 @@ class RealKernel {
         try (Machines machines = new Machines(MachineSystem.chosen(), 1);
                 VirtualMachine vm = new VirtualMachine(machines.lan(), folder, files)) {
             TestMachine peer = machines.machine(1);
+            peer.addLoopDevices();
             for (String name : List.of("troupe.deb", "servers.tar")) {
                 Files.copy(files.resolve(name), peer.file("/srv/" + name));
             }

@@ -24,14 +24,6 @@ record OperatedCluster(Machines machines, PrintStream log) {
 
     static final String ADMIN = "/etc/troupe/admin.conf";
 
-    /** Volumes need loop devices, whose files do not appear by themselves in a container. */
-    private static final String INSTALL = """
-            { echo 'c /dev/loop-control 0600 - - - 10:237'
-              for i in $(seq 0 127); do echo "b /dev/loop$i 0600 - - - 7:$i"; done; } >/etc/tmpfiles.d/loop.conf
-            systemd-tmpfiles --create loop.conf
-            dpkg --install --force-depends troupe.deb
-            """;
-
     void install(@Nullable Path deb, String settings) throws IOException, InterruptedException {
         TestMachine first = machines.machine(1);
         String hosts = machines.all().stream()
@@ -42,7 +34,8 @@ record OperatedCluster(Machines machines, PrintStream log) {
                 Files.copy(deb, machine.file("/srv/troupe.deb"), StandardCopyOption.REPLACE_EXISTING);
                 Files.writeString(machine.file("/etc/hosts"), "127.0.0.1 localhost\n" + hosts);
                 Files.writeString(machine.file("/etc/host.conf"), "multi on\n");
-                shell(machine, INSTALL);
+                machine.addLoopDevices();
+                shell(machine, "dpkg --install --force-depends troupe.deb");
                 String command = machine.equals(first)
                         ? "troupe init --control-plane-endpoint=api.test"
                         : shell(first, "troupe token create --control-plane --print-join-command");

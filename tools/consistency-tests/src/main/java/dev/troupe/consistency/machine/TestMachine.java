@@ -167,6 +167,15 @@ public final class TestMachine implements AutoCloseable {
                         + " mount -o remount,bind,rw \"$mount\" || mount -o remount,rw \"$mount\"; done 2>/dev/null; true");
     }
 
+    /** Volumes need loop devices, whose files do not appear by themselves in a container. */
+    public void addLoopDevices() {
+        run("sh", "-ec", """
+                { echo 'c /dev/loop-control 0600 - - - 10:237'
+                  for i in $(seq 0 127); do echo "b /dev/loop$i 0600 - - - 7:$i"; done; } >/etc/tmpfiles.d/loop.conf
+                systemd-tmpfiles --create loop.conf
+                """);
+    }
+
     /** Its process 1. The launcher has other children for a moment. */
     private Optional<ProcessHandle> init() {
         return Optional.ofNullable(container).stream()
