@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The seeds that have found a fault keep all invariants. */
 @Tag("background")
 class FailedSeedsTest {
-    /** A controller that spins, and three restorations that revive pods. */
-    static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L);
+    /** A controller that spins, three restorations that revive pods, and a replacement that looks old. */
+    static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L);
 
     static final List<Long> MEMBERS =
             List.of(397L, 405L, 645L, 871L, 1467L, 2203L, 2378L, 1798633661527L, 1798692036698L);

@@ -129,7 +129,8 @@ final class Invariants implements EventRecorder {
     private void checkDeletion(JournalEntry row) {
         String by = row.event().by().user();
         if (bystanders.contains(row.object().header().uid())
-                && isWell(row.object().header().nodeName())) {
+                && isWell(row.object().header().nodeName())
+                && !looksLikeAReplacement(row.object())) {
             world.violated("no bystander is stopped", by + " deletes " + row.key() + " on a machine that is well");
         }
         if (row.event().cause() == null
@@ -141,6 +142,20 @@ final class Invariants implements EventRecorder {
         if (row.key().resource().equals(Resources.NAMESPACES)) {
             world.reached(RarePath.A_NAMESPACE_ENDS);
         }
+    }
+
+    /** A ReplicaSet removes its newest pods, and a clock that was set back makes a replacement look older than a bystander. */
+    private boolean looksLikeAReplacement(StoredObject bystander) {
+        return world.wasClockSetBack()
+                && journal.all(Resources.PODS).stream()
+                        .filter(pod -> pod.header()
+                                .controllerUid()
+                                .equals(bystander.header().controllerUid()))
+                        .filter(pod -> !bystanders.contains(pod.header().uid())
+                                && !pod.header().terminating())
+                        .anyMatch(pod -> !pod.metadata()
+                                .creationTimestamp()
+                                .isAfter(bystander.metadata().creationTimestamp()));
     }
 
     private boolean isWell(String node) {
