@@ -113,6 +113,7 @@ class NodeAgentFailureTest {
     @Test
     void aFailedRegistrationBeginsAnew() throws Exception {
         ResourceKey node = ResourceKey.clusterScoped("nodes", AgentHarness.NODE);
+        await().until(() -> agent.ready.isDone());
         agent.runtimeFaults.nextThrow("status", 1);
         agent.clock.advance(Duration.ofSeconds(10));
         agent.settle();

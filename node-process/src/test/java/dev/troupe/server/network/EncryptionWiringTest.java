@@ -2,6 +2,7 @@ package dev.troupe.server.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ResourceKey;
@@ -83,8 +84,11 @@ class EncryptionWiringTest {
                             Optional.empty(), List.of(node.get()), clear.with(ClusterNetwork.Encryption.WIREGUARD)))
                     .hasMessageContaining("a (UDP port " + vpn.getLocalPort() + " is in use by java (pid ");
         }
-        report.look(cluster, cluster, Instant.now());
-        assertThat(node.get().metadata().annotation(EncryptionKeys.SUPPORT)).isEqualTo("true");
+        // A process that another test is starting can hold the socket for a moment.
+        await().untilAsserted(() -> {
+            report.look(cluster, cluster, Instant.now());
+            assertThat(node.get().metadata().annotation(EncryptionKeys.SUPPORT)).isEqualTo("true");
+        });
     }
 
     private static NodeView node(String name, ClusterNetwork network, String annotation, String value) {
