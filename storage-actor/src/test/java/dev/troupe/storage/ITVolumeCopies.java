@@ -233,6 +233,8 @@ class ITVolumeCopies {
         nodes.order("move", Purpose.MOVE, "n2", "{'install': 'Latest', " + OF_VOLUME + "}");
         if (change.equals("a revert")) {
             nodes.order("revert", Purpose.REVERT, "n1", "{'install': 'AsItIs', " + OF_SNAPSHOT + "}");
+            nodes.change("revert", "{'discard': true}");
+            nodes.cluster.delete(VolumeCopy.key("revert"));
         } else {
             nodes.openVolumeOn("n1");
             write(nodes.mount("n1", "b"), 100);
