@@ -130,7 +130,7 @@ final class Invariants implements EventRecorder {
         String by = row.event().by().user();
         if (bystanders.contains(row.object().header().uid())
                 && isWell(row.object().header().nodeName())
-                && !looksLikeAReplacement(row.object())) {
+                && !(by.endsWith(":replicaset-controller") && looksLikeAReplacement(row.object()))) {
             world.violated("no bystander is stopped", by + " deletes " + row.key() + " on a machine that is well");
         }
         if (row.event().cause() == null

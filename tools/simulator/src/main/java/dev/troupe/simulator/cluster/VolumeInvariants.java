@@ -229,8 +229,12 @@ final class VolumeInvariants {
     private void committed(JournalEntry row) {
         StoredObject object = row.object();
         switch (row.key().resource()) {
-            case Resources.PERSISTENT_VOLUMES ->
+            case Resources.PERSISTENT_VOLUMES -> {
                 placed(row.key().name(), VolumeHome.hostnames(object.view()).getFirst());
+                if (!VolumeHome.isClosed(object.view())) {
+                    leftClosed.remove(row.key().name());
+                }
+            }
             case Resources.VOLUME_OPERATIONS -> {
                 VolumeOperation operation = new VolumeOperation(object);
                 if (operation.isFinished() && ended.add(object.header().uid())) {
