@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.admission.policy.PolicyStatusController;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -15,14 +14,12 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.protocol.object.WriteResponse;
-import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
@@ -30,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -45,15 +41,7 @@ final class AdmissionPoliciesTest {
 
     private final InstantSource clock = InstantSource.system();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
-    private final AdmissionChain client = AdmissionChain.before(
-            cluster,
-            cluster,
-            Kinds.builtIn(),
-            new AdmissionSettings(1, false),
-            AdmissionChain.hooks(
-                    cluster, cluster, Kinds.builtIn(), new Authorizer(Set.of(), cluster, new RbacIndex(cluster))),
-            new TimeLimit(clock, false),
-            AuditAnnotations.NONE);
+    private final AdmissionChain client = TestChain.before(cluster, clock);
 
     @BeforeEach
     void createNamespace() {

@@ -3,32 +3,19 @@ package dev.troupe.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.admission.dynamic.TimeLimit;
 import dev.troupe.api.Json;
-import dev.troupe.api.Kinds;
-import dev.troupe.authorization.Authorizer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import java.time.InstantSource;
-import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class PodReferencesTest {
     private final InstantSource clock = InstantSource.system();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
-    private final AdmissionChain client = AdmissionChain.before(
-            cluster,
-            cluster,
-            Kinds.builtIn(),
-            new AdmissionSettings(1, false),
-            AdmissionChain.hooks(
-                    cluster, cluster, Kinds.builtIn(), new Authorizer(Set.of(), cluster, new RbacIndex(cluster))),
-            new TimeLimit(clock, false),
-            AuditAnnotations.NONE);
+    private final AdmissionChain client = TestChain.before(cluster, clock);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
