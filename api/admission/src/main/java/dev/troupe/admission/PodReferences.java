@@ -20,6 +20,7 @@ final class PodReferences {
         }
         JsonNode spec = create.object().path("spec");
         return lacks(feed, Resources.SERVICE_ACCOUNTS, pod.namespace(), Json.text(spec, "serviceAccountName"))
+                || lacks(feed, Resources.SERVICE_ACCOUNTS, pod.namespace(), Json.text(spec, "serviceAccount"))
                 || lacks(feed, Resources.PRIORITY_CLASSES, "", Json.text(spec, "priorityClassName"))
                 || lacks(feed, Resources.RUNTIME_CLASSES, "", Json.text(spec, "runtimeClassName"));
     }

@@ -22,6 +22,7 @@ final class PodReferencesTest {
             node.k8s.io/v1       | RuntimeClass   | runtimeClassName   | {"handler":"h","overhead":{"podFixed":{"cpu":"7"}}} | /overhead/cpu
             scheduling.k8s.io/v1 | PriorityClass  | priorityClassName  | {"value":7}                                         | /priority
             v1                   | ServiceAccount | serviceAccountName | {"metadata":{"namespace":"new"},"imagePullSecrets":[{"name":"7"}]} | /imagePullSecrets/0/name
+            v1                   | ServiceAccount | serviceAccount     | {"metadata":{"namespace":"new"},"imagePullSecrets":[{"name":"7"}]} | /imagePullSecrets/0/name
             """)
     void aPodGetsTheFieldsOfAnObjectThatThisNodeHasNotReceivedYet(
             String version, String kind, String reference, String fields, String filled) {
