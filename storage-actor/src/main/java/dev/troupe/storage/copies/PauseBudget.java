@@ -27,7 +27,7 @@ record PauseBudget(Path folder, InstantSource clock) {
         if (next.isPresent()) {
             throw new IOException("the next copy waits until " + next.get().truncatedTo(ChronoUnit.SECONDS)
                     + ", because each one holds the writes of " + copy.claim()
-                    + ". Restart its pods once to move it into the Btrfs pool");
+                    + ". Restart its pods once to move it into the Btrfs pool, unless it is meant to stay outside");
         }
     }
 
