@@ -5,16 +5,18 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.time.BackOff;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.LoggerFactory;
 
@@ -28,16 +30,16 @@ public final class Informer implements AutoCloseable {
 
     private final ChangeFeed feed;
     private final Consumer<Event> events;
-    private final List<FeedFilter> filters = new ArrayList<>();
+    private Map<String, Telling> followed = new LinkedHashMap<>();
     private final Map<Integer, ChangeFeed.Subscription> subscriptions = new TreeMap<>();
-    private int subscribed;
+    private int nextNumber;
     private int failures;
     private boolean caughtUp;
     private boolean closed;
 
     /** Events of one filter, in revision order. */
     public sealed interface Event {
-        /** The index of the filter. */
+        /** The number that {@link Informer#follow} gave the filter. */
         int filter();
 
         /** All matching changes up to this revision have been sent. */
@@ -127,23 +129,34 @@ public final class Informer implements AutoCloseable {
         subscribe();
     }
 
-    /** Follows these filters; the first ones may be followed already. */
-    synchronized void follow(List<FeedFilter> wanted) {
-        filters.addAll(wanted.subList(Math.min(filters.size(), wanted.size()), wanted.size()));
+    /**
+     * Follows only these filters from now on, and returns their numbers. Predicates cannot be compared, so a filter is known by its
+     * resource, and by its place among the filters of that resource.
+     */
+    synchronized Set<Integer> follow(List<FeedFilter> wanted) {
+        Map<String, Telling> before = followed;
+        followed = new LinkedHashMap<>();
+        for (FeedFilter filter : wanted) {
+            String name = filter.resource();
+            while (followed.containsKey(name)) {
+                name += '+';
+            }
+            Telling known = before.remove(name);
+            followed.put(name, known == null ? new Telling(nextNumber++, filter, events) : known);
+        }
+        for (Telling ended : before.values()) {
+            Optional.ofNullable(subscriptions.remove(ended.filter())).ifPresent(ChangeFeed.Subscription::close);
+        }
         subscribe();
+        return followed.values().stream().map(Telling::filter).collect(Collectors.toSet());
     }
 
     private void subscribe() {
-        while (caughtUp && !closed && subscribed < filters.size()) {
-            int filter = subscribed++;
-            subscriptions.put(filter, feed.subscribe(filters.get(filter), 0, new Telling(filter, events)));
+        if (caughtUp && !closed) {
+            for (Telling each : followed.values()) {
+                subscriptions.computeIfAbsent(each.filter(), _ -> feed.subscribe(each.selection(), 0, each));
+            }
         }
-    }
-
-    /** Ends the events of a filter that is followed. Its last one says that nothing is missing, up to any revision. */
-    synchronized void retire(int filter) {
-        Objects.requireNonNull(subscriptions.remove(filter)).close();
-        events.accept(new Event.Synced(filter, Long.MAX_VALUE));
     }
 
     /** Requests an {@link Event.Bookmark} for each filter, after all changes known at this moment. */
@@ -158,7 +171,7 @@ public final class Informer implements AutoCloseable {
         subscriptions.values().forEach(ChangeFeed.Subscription::close);
     }
 
-    private record Telling(int filter, Consumer<Event> events) implements ChangeFeed.Subscriber {
+    private record Telling(int filter, FeedFilter selection, Consumer<Event> events) implements ChangeFeed.Subscriber {
         @Override
         public void changed(Change change) {
             events.accept(new Event.Changed(filter, change));

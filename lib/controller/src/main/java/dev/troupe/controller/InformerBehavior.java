@@ -46,12 +46,8 @@ public abstract class InformerBehavior<C> extends AbstractBehavior<C> {
         following = Informer.beginWith(feed, filters, getContext().getSelf(), changed, complete);
     }
 
-    /**
-     * Follows further resources later. Their existing objects arrive as changes.
-     *
-     * @param all the filters that are followed already, and then the new ones
-     */
-    protected final void followMore(List<FeedFilter> all) {
+    /** See {@link Informer#follow}. Existing objects arrive as changes. Leave out no filter before the first objects are complete. */
+    protected final void followOnly(List<FeedFilter> all) {
         if (following != null) {
             following.follow(all);
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 /** The logic of a controller for one object, beside the object's entity; called on one thread. */
 public interface ObjectReconciler {
 
-    /** The filters to follow for this state of the object. A later state may append to the list. */
+    /** As {@link Reconciler#watched}, for this state of the object. */
     List<FeedFilter> watched(StoredObject self);
 
     /** Adds a change to the view. Returns whether it requires a reconciliation. */

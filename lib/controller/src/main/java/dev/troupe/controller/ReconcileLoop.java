@@ -5,7 +5,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.Controller.SelfChanged;
 import dev.troupe.protocol.feed.Change;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.simulation.SimulatedClock;
@@ -13,7 +12,6 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.protocol.time.DurationLimits;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -143,6 +141,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     private Behavior<Message> receive(Message message) {
+        long before = view.revision();
         switch (message) {
             case Told(StoredObject self) -> {
                 reconciler.told(self, queue::add);
@@ -155,6 +154,9 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             case Paused(Object key, ReconcileResult result) -> release(key, result);
             case Due due -> {}
             case HealthQuery query -> query.answer().accept(trouble());
+        }
+        if (!unseen.isEmpty() && view.revision() > before) {
+            endSeen();
         }
         work();
         return this;
@@ -175,23 +177,16 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     private void follow() {
-        List<FeedFilter> wanted = reconciler.watched();
-        view.expect(wanted.size());
-        informer.follow(wanted);
-        reconciler.takeRetired().forEach(informer::retire);
+        view.expect(informer.follow(reconciler.watched()));
     }
 
     private void heard(Informer.Event event) {
-        long before = view.revision();
         view.told(event);
         if (event instanceof Informer.Event.Changed(int filter, Change change)) {
             changed(change);
-            if (reconciler.watchesMore()) {
+            if (reconciler.watchesOthers()) {
                 follow();
             }
-        }
-        if (!unseen.isEmpty() && view.revision() > before) {
-            endSeen();
         }
     }
 

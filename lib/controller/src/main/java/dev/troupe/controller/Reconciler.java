@@ -21,16 +21,11 @@ public interface Reconciler<K> {
         return WorkQueueMetrics.nameOf(getClass());
     }
 
-    /** The filters to follow. Called again after {@link #told}, when filters may be appended. */
+    /** The filters to follow. Called again after {@link #told}. Resources may come and go, but each keeps its first filters. */
     List<FeedFilter> watched();
 
-    /** Takes the indexes of filters that are not needed any more. Called with {@link #watched}. */
-    default List<Integer> takeRetired() {
-        return List.of();
-    }
-
-    /** Whether a change may add filters to {@link #watched}. */
-    default boolean watchesMore() {
+    /** Whether the last change may have altered {@link #watched}. */
+    default boolean watchesOthers() {
         return false;
     }
 

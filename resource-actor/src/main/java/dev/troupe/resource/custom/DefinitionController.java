@@ -19,13 +19,14 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Accepts the names of custom kinds, and deletes the objects of a deleted kind before its definition. */
@@ -43,13 +44,8 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
     /** Without their schemas, which can have megabytes. */
     private final Map<ResourceKey, ObjectNode> definitions = new HashMap<>();
 
-    private final List<FeedFilter> watched =
-            new ArrayList<>(List.of(FeedFilter.of(Resources.CUSTOM_RESOURCE_DEFINITIONS)));
-
-    /** The index of the filter for each terminating definition's objects. */
-    private final Map<ResourceKey, Integer> emptying = new HashMap<>();
-
-    private final List<Integer> retired = new ArrayList<>();
+    /** The resources of terminating definitions. */
+    private final Set<String> emptying = new LinkedHashSet<>();
 
     private DefinitionController(Controller.Context context) {
         this.context = context;
@@ -62,18 +58,13 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
 
     @Override
     public List<FeedFilter> watched() {
-        return watched;
+        return Stream.concat(Stream.of(Resources.CUSTOM_RESOURCE_DEFINITIONS), emptying.stream())
+                .map(FeedFilter::of)
+                .toList();
     }
 
     @Override
-    public List<Integer> takeRetired() {
-        List<Integer> taken = List.copyOf(retired);
-        retired.clear();
-        return taken;
-    }
-
-    @Override
-    public boolean watchesMore() {
+    public boolean watchesOthers() {
         return true;
     }
 
@@ -99,9 +90,9 @@ public final class DefinitionController implements Reconciler<ResourceKey> {
             }
         });
         if (change.type() == Change.Type.DELETED) {
-            Optional.ofNullable(emptying.remove(key)).ifPresent(retired::add);
-        } else if (change.object().header().terminating() && emptying.putIfAbsent(key, watched.size()) == null) {
-            watched.add(FeedFilter.of(key.name()));
+            emptying.remove(key.name());
+        } else if (change.object().header().terminating()) {
+            emptying.add(key.name());
         }
     }
 

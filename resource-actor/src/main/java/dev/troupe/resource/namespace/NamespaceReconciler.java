@@ -46,7 +46,7 @@ final class NamespaceReconciler implements ObjectReconciler {
         this.kinds = kinds;
     }
 
-    /** All kinds of content. New custom kinds come last, because the order of followed filters stays. */
+    /** All kinds of content, also custom kinds that have disappeared meanwhile. */
     private List<FeedFilter> contents() {
         for (KindDefinition kind : kinds.all()) {
             if (kind.namespaced() && resources.add(kind.resource())) {

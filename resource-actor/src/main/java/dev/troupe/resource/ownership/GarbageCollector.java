@@ -28,9 +28,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -61,11 +61,9 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private final ObjectWriter writer;
     private final Kinds kinds;
     private final InstantSource clock;
-    /** The index of each resource's filter. */
-    private final Map<String, Integer> followed = new HashMap<>();
-
+    private final Set<String> followed = new LinkedHashSet<>();
     private final SequencedMap<String, Instant> deletedKinds = new LinkedHashMap<>();
-    private final List<FeedFilter> watched = new ArrayList<>();
+    private boolean followsOthers;
     private Map<String, KindDefinition> kindsByOwnerType = Map.of();
     private Collection<KindDefinition> known = List.of();
     private final Dependents dependents = new Dependents();
@@ -83,13 +81,8 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
         this.writer = new ObjectWriter(parts, "generic-garbage-collector");
         this.clock = parts.clock();
         this.kinds = kinds;
-        kinds.all().forEach(kind -> follow(kind.resource()));
-    }
-
-    private void follow(String resource) {
-        if (!resource.equals(Resources.EVENTS) && followed.putIfAbsent(resource, watched.size()) == null) {
-            watched.add(FeedFilter.of(resource));
-        }
+        kinds.all().forEach(kind -> followed.add(kind.resource()));
+        followed.remove(Resources.EVENTS);
     }
 
     /** The kind of an owner, null if there is none. */
@@ -106,36 +99,35 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
 
     @Override
     public List<FeedFilter> watched() {
-        return watched;
+        return followed.stream().map(FeedFilter::of).toList();
     }
 
     @Override
-    public List<Integer> takeRetired() {
-        Map.Entry<String, Instant> first = deletedKinds.firstEntry();
-        if (first == null || first.getValue().plus(FOLLOW_DELETED_KIND).isAfter(clock.instant())) {
-            return List.of();
+    public boolean watchesOthers() {
+        return followsOthers;
+    }
+
+    private void followKinds(Change change) {
+        ResourceKey key = change.object().key();
+        followsOthers = false;
+        if (key.resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
+            followsOthers = followed.add(key.name());
+            deletedKinds.remove(key.name());
+            if (change.type() == Change.Type.DELETED) {
+                deletedKinds.put(key.name(), clock.instant());
+            }
         }
-        deletedKinds.pollFirstEntry();
-        return kinds.find(first.getKey()) == null
-                ? List.of(Objects.requireNonNull(followed.remove(first.getKey())))
-                : List.of();
-    }
-
-    @Override
-    public boolean watchesMore() {
-        return true;
+        Map.Entry<String, Instant> first = deletedKinds.firstEntry();
+        if (first != null && !first.getValue().plus(FOLLOW_DELETED_KIND).isAfter(clock.instant())) {
+            deletedKinds.pollFirstEntry();
+            followsOthers |= kinds.find(first.getKey()) == null && followed.remove(first.getKey());
+        }
     }
 
     @Override
     public void changed(Change change, Consumer<ResourceKey> queue) {
+        followKinds(change);
         StoredObject object = change.object();
-        if (object.key().resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
-            follow(object.key().name());
-            deletedKinds.remove(object.key().name());
-            if (change.type() == Change.Type.DELETED) {
-                deletedKinds.put(object.key().name(), clock.instant());
-            }
-        }
         StoredObject previous = change.previous();
         if (change.type() == Change.Type.DELETED) {
             for (StoredObject left : dependents.of(object.header().uid())) {

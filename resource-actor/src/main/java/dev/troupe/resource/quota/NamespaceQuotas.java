@@ -3,6 +3,7 @@ package dev.troupe.resource.quota;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.controller.ObjectWriter;
@@ -77,10 +78,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
         followWith(parts.feed(), watched(), QuotaCommand.Changed::new, new QuotaCommand.Synced());
     }
 
-    /**
-     * Returns whether there are new ones. Kinds that disappear stay: they have no objects, and may come back. Those that
-     * belong to no namespace have none either.
-     */
+    /** Returns whether there are new ones. */
     private boolean addCustomKinds() {
         boolean more = false;
         for (StoredObject definition : parts.feed().list(DEFINITIONS).objects()) {
@@ -126,6 +124,9 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
             case QuotaCommand.Changed(Change change) -> {
                 if (change.object().key().resource().equals(Resources.CUSTOM_RESOURCE_DEFINITIONS)) {
                     followCustomKinds();
+                    if (change.type() == Change.Type.DELETED) {
+                        forgetIfGone(change.object().key());
+                    }
                 } else {
                     ledger.changed(change, now());
                     changed();
@@ -162,7 +163,22 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
 
     private void followCustomKinds() {
         if (addCustomKinds()) {
-            followMore(watched());
+            followOnly(watched());
+        }
+    }
+
+    /** A kind whose definition was removed by force may still have objects, which count if it comes back. */
+    private void forgetIfGone(ResourceKey definition) {
+        String resource = definition.name();
+        if (synced
+                && parts.feed().find(definition).isEmpty()
+                && Kinds.builtIn().find(resource) == null
+                && parts.feed()
+                        .list(FeedFilter.of(resource).inNamespace(namespace))
+                        .objects()
+                        .isEmpty()
+                && resources.remove(resource)) {
+            followOnly(watched());
         }
     }
 

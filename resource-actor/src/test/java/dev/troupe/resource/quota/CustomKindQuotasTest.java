@@ -15,6 +15,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.resource.CountedFeed;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Instant;
@@ -34,9 +35,10 @@ class CustomKindQuotasTest {
     private final InstantSource clock = InstantSource.system();
     private final Kinds kinds = Kinds.ofCluster();
     private final InMemoryCluster cluster = new InMemoryCluster(clock, kinds);
+    private final CountedFeed feed = new CountedFeed(cluster);
     private final ActorSystem<QuotaCommand> ledger = ActorSystem.create(
             QuotaLedger.create(
-                    new Controller.Context(cluster, cluster, new RecordedEvents(), clock),
+                    new Controller.Context(cluster, feed, new RecordedEvents(), clock),
                     Kinds.builtIn(),
                     () -> Instant.EPOCH),
             "quotas",
@@ -98,6 +100,7 @@ class CustomKindQuotasTest {
                 {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q", "namespace": "default"},
                  "spec": {"hard": {"count/widgets.example.org": "2"}}}"""));
         awaitUsed(0);
+        int open = feed.open.get();
         for (int round = 0; round < 2; round++) {
             define();
             assertThat(create(1)).isEmpty();
@@ -113,6 +116,7 @@ class CustomKindQuotasTest {
             cluster.remove(widget(3));
             cluster.erase(DEFINITION);
             awaitUsed(0);
+            await("the kind is not followed any more").until(() -> feed.open.get() == open);
         }
     }
 }

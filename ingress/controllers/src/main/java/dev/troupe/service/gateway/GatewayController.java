@@ -97,7 +97,7 @@ public final class GatewayController implements Reconciler<String> {
     }
 
     @Override
-    public boolean watchesMore() {
+    public boolean watchesOthers() {
         return inUse && !watchesAll;
     }
 

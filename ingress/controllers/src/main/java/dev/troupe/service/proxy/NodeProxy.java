@@ -225,7 +225,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
         if (stale) {
             followsNamed = true;
             inputs.filters().forEach(filters::add);
-            followMore(List.copyOf(filters));
+            followOnly(List.copyOf(filters));
         }
         Map<ResourceKey, StoredObject> wanted = objects;
         ProxyFacts facts = facts();
