@@ -2,6 +2,7 @@ package dev.troupe.controller;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
@@ -14,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs an {@link ObjectReconciler} in a loop whose only key is the object's. */
 final class OwnObject implements Reconciler<ResourceKey> {
     private final ResourceKey key;
+    private final ChangeFeed feed;
     private final ObjectReconciler reconciler;
     private @Nullable StoredObject self;
     private @Nullable StoredObject actedOn;
     private boolean running;
 
-    OwnObject(ResourceKey key, ObjectReconciler reconciler) {
+    OwnObject(ResourceKey key, ChangeFeed feed, ObjectReconciler reconciler) {
         this.key = key;
+        this.feed = feed;
         this.reconciler = reconciler;
     }
 
@@ -65,7 +68,19 @@ final class OwnObject implements Reconciler<ResourceKey> {
         }
         actedOn = now;
         running = true;
-        return reconciler.reconcile(now);
+        return lacksDeletion(now) ? ReconcileResult.nothing() : reconciler.reconcile(now);
+    }
+
+    /**
+     * The feed may show a deletion, and the dependents that it has orphaned, before the entity knows that its write has committed. A
+     * controller that adopted them again would have them deleted with their owner.
+     */
+    private boolean lacksDeletion(StoredObject told) {
+        return feed.head() > told.revision()
+                && feed.find(key)
+                        .filter(seen -> seen.header().uid().equals(told.header().uid())
+                                && seen.header().terminating() == told.header().terminating())
+                        .isEmpty();
     }
 
     @Override

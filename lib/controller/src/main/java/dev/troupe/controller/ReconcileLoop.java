@@ -101,7 +101,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             ResourceKey key, Controller.Context context, ObjectReconciler reconciler, Turns turns) {
         return Behaviors.transformMessages(
                 SelfChanged.class,
-                create(context, new OwnObject(key, reconciler), turns),
+                create(context, new OwnObject(key, context.feed(), reconciler), turns),
                 builder -> builder.match(SelfChanged.class, changed -> new Told(changed.object())));
     }
 
