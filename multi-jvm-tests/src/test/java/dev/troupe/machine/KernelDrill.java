@@ -160,7 +160,7 @@ final class KernelDrill {
         for (String node : List.of("m1", "vm")) {
             sqlOfCopy("insert into orders values (3)");
             String rows = sqlOfCopy("select id from orders");
-            vm.run("troupe volume move -n shop pvc/data-copy-0 --to " + node);
+            administer("troupe volume move -n shop pvc/data-copy-0 --to " + node);
             eventually(() -> assertThat(sqlOfCopy("select id from orders")).isEqualTo(rows));
             assertThat(field("shop", "pod/copy-0", ".spec.nodeName")).isEqualTo(node);
         }
@@ -236,16 +236,17 @@ final class KernelDrill {
         assertThat(vm.run("hostname")).isEqualTo("vm\n");
     }
 
-    private void encrypts() {
+    private void encrypts() throws IOException {
         peer.run("dpkg", "--install", "--force-depends", "/srv/troupe.deb");
         String join = vm.run("troupe token create --print-join-command").strip();
         peer.run("sh", "-ec", join + "; systemctl enable --now troupe");
         awaitReady("node/m1");
+        Files.copy(kubeconfig, peer.file("/srv/kubeconfig"));
         peer.run("troupe", "image", "load", "/srv/servers.tar");
         kubectl("run", "far", "--image=servers:1", "--overrides={\"spec\":{\"nodeName\":\"m1\"}}", "sleep", "86400");
         awaitReady("pod/far");
         awaitAnswerAcrossNodes();
-        vm.run("troupe network encrypt on");
+        administer("troupe network encrypt on");
         awaitEncryptedAnswer();
         vm.run("systemctl restart systemd-sysctl; sysctl -w net/ipv4/conf/troupe.wg/rp_filter=1");
         awaitEncryptedAnswer();
@@ -307,6 +308,13 @@ final class KernelDrill {
         eventually(() -> assertThat(field("default", "pod/hog", ".status['reason','message']"))
                 .contains("Evicted", "memory"));
         assertThat(field("default", "pod/limited", ".status.phase")).isEqualTo("Running");
+    }
+
+    /** Runs a client of the API on the peer, because a JVM on the busy emulated processor misses the server's time limits. */
+    private void administer(String command) {
+        Subprocess.Result result =
+                peer.attempt(VirtualMachine.TIMEOUT, "sh", "-c", "KUBECONFIG=/srv/kubeconfig " + command);
+        assertThat(result.ok()).as("%s: %s", command, result.said()).isTrue();
     }
 
     private void awaitServers(String text) {
