@@ -1,5 +1,6 @@
 package dev.troupe.history.query;
 
+import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -117,7 +118,7 @@ final class StreamingResponse extends OutputStream {
             requestContext.fail(failure);
             return;
         }
-        requestContext.context().runOnContext(ignored -> {
+        EventLoop.run(requestContext.context(), () -> {
             if (!response.ended()) {
                 response.reset();
             }

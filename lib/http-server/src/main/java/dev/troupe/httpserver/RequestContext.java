@@ -186,7 +186,7 @@ public final class RequestContext {
         if (Vertx.currentContext() == context) {
             conclude(known, ready);
         } else {
-            context.runOnContext(ignored -> conclude(known, ready));
+            EventLoop.run(context, () -> conclude(known, ready));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.apiserver.node;
 
+import dev.troupe.httpserver.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
@@ -41,7 +42,7 @@ final class RemoteLog implements Flow.Publisher<ByteBuffer> {
 
     @Override
     public void subscribe(Flow.Subscriber<? super ByteBuffer> one) {
-        context.runOnContext(ignored -> {
+        EventLoop.run(context, () -> {
             if (subscriber != null) {
                 throw new IllegalStateException("a log from another node supports only one subscriber");
             }
@@ -73,7 +74,7 @@ final class RemoteLog implements Flow.Publisher<ByteBuffer> {
     private final class Reading implements Flow.Subscription {
         @Override
         public void request(long n) {
-            context.runOnContext(ignored -> {
+            EventLoop.run(context, () -> {
                 if (!over) {
                     response.fetch(n);
                 }
@@ -82,7 +83,7 @@ final class RemoteLog implements Flow.Publisher<ByteBuffer> {
 
         @Override
         public void cancel() {
-            context.runOnContext(ignored -> {
+            EventLoop.run(context, () -> {
                 if (!over) {
                     finish();
                 }

@@ -1,5 +1,6 @@
 package dev.troupe.kubeletapi.stream;
 
+import dev.troupe.httpserver.EventLoop;
 import dev.troupe.httpserver.RequestContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -33,7 +34,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
 
     @Override
     public void onSubscribe(Flow.Subscription made) {
-        requestContext.context().runOnContext(ignored -> {
+        EventLoop.run(requestContext.context(), () -> {
             subscription = made;
             response.closeHandler(gone -> cancel());
             response.exceptionHandler(failure -> cancel());
@@ -54,7 +55,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
         byte[] copy = new byte[chunk.remaining()];
         chunk.get(copy);
         Buffer bytes = Buffer.buffer(copy);
-        requestContext.context().runOnContext(ignored -> {
+        EventLoop.run(requestContext.context(), () -> {
             if (closed) {
                 return;
             }
@@ -70,7 +71,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
 
     @Override
     public void onError(Throwable failure) {
-        requestContext.context().runOnContext(ignored -> {
+        EventLoop.run(requestContext.context(), () -> {
             if (closed) {
                 return;
             }
@@ -87,7 +88,7 @@ final class LogResponse implements Flow.Subscriber<ByteBuffer> {
 
     @Override
     public void onComplete() {
-        requestContext.context().runOnContext(ignored -> {
+        EventLoop.run(requestContext.context(), () -> {
             if (!closed) {
                 closed = true;
                 begin();
