@@ -7,13 +7,15 @@
   right: "return next == number + 1 &&"
   wrong: "return (next == number + 1 || (creates && deleted && next < number)) &&"
   breaks: "a name's newest row is its highest"
+  from: 80
 
 - name: a read does not wait for its barrier
   simulator: members
   file: persistence/src/main/java/dev/troupe/persistence/replication/ReadBarrier.java
   right: ".thenCompose(member.applied()::await)"
   wrong: ".thenAccept(_ -> {})"
-  breaks: "a barrier has all acknowledged writes"
+  breaks: "linearizable"
+  from: 3
 
 - name: a deposed leader confirms a read alone
   simulator: members
