@@ -74,7 +74,7 @@ spec:
       nodeSelector: {kubernetes.io/hostname: vm}
       securityContext:
         {runAsNonRoot: true, runAsUser: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}, appArmorProfile: {type: RuntimeDefault}}
-      terminationGracePeriodSeconds: 50
+      terminationGracePeriodSeconds: 240 # the last checkpoint is slow on a busy emulated processor
       containers:
         - name: postgres
           image: servers:1

@@ -72,7 +72,8 @@ final class KernelDrill {
         vm.run("ufw allow 22,80,6443/tcp; ufw allow from " + peer.address() + "; ufw --force enable");
         // The machine reaches no mirror, and has only what the package depends on, btrfs-progs and wireguard-tools.
         vm.run("apt-get install -y --no-install-recommends /srv/troupe.deb; troupe --version");
-        vm.run("troupe init --ignore-preflight-errors=NumCPU; systemctl enable --now troupe");
+        vm.run(
+                "troupe init --ignore-preflight-errors=NumCPU --set troupe.node.shutdown-grace-period=6m; systemctl enable --now troupe");
         Files.writeString(kubeconfig, vm.run("cat /etc/troupe/admin.conf"));
         awaitReady("node/vm");
         assertThat(vm.run("cat /proc/$(systemctl show -P MainPID troupe)/maps")).contains("/usr/lib/troupe/troupe.aot");

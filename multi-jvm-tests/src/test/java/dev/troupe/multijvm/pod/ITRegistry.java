@@ -15,12 +15,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** skopeo pushes to three control nodes, and a worker's containerd pulls after the one that took the push is gone. */
 @OwnCluster
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class ITRegistry {
     private static final String IMAGE = "troupe.internal/default/shell:1";
 
