@@ -69,7 +69,16 @@ final class AuditLogTest {
             for (Thread thread : threads) {
                 thread.join();
             }
+            // Closing waits only a few seconds. A file may vanish or end within a line meanwhile.
+            await().ignoreExceptions().until(() -> written().size() >= expected.size());
         }
+        List<String> written = written();
+        assertThat(written.size()).as("seed " + seed).isEqualTo(THREADS * EVENTS);
+        assertThat(new TreeSet<>(written).equals(expected)).as("seed " + seed).isTrue();
+        assertThat(lost.total()).isZero();
+    }
+
+    private List<String> written() throws IOException {
         List<String> written = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
@@ -80,9 +89,7 @@ final class AuditLogTest {
                 }
             }
         }
-        assertThat(written.size()).as("seed " + seed).isEqualTo(THREADS * EVENTS);
-        assertThat(new TreeSet<>(written).equals(expected)).as("seed " + seed).isTrue();
-        assertThat(lost.total()).isZero();
+        return written;
     }
 
     /** A disk that accepts nothing until the test opens it. */
