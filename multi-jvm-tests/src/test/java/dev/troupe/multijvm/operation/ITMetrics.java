@@ -58,7 +58,8 @@ class ITMetrics {
             """;
 
     /** What is no metric in an expression: texts, selectors, and the labels by which it groups. */
-    private static final Pattern DETAILS = Pattern.compile("\"[^\"]*\"|\\{[^}]*}|\\bby \\([^)]*\\)|histogram_quantile");
+    private static final Pattern DETAILS =
+            Pattern.compile("\"[^\"]*\"|\\{[^}]*}|\\b(by|without) \\([^)]*\\)|histogram_quantile");
 
     private static final Pattern METRIC = Pattern.compile("\\b[a-z]+_[a-z_]+\\b");
 
