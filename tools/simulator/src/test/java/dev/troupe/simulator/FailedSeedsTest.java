@@ -17,8 +17,18 @@ class FailedSeedsTest {
     /** A controller that spins, three restorations that revive pods, and a replacement that looks old. */
     static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L);
 
-    static final List<Long> MEMBERS =
-            List.of(397L, 405L, 645L, 871L, 1467L, 2203L, 2378L, 1798633661527L, 1798692036698L);
+    static final List<Long> MEMBERS = List.of(
+            397L,
+            405L,
+            645L,
+            871L,
+            1467L,
+            2203L,
+            2378L,
+            1798633661527L,
+            1798692036698L,
+            1798924704439L,
+            1798924709710L);
 
     /**
      * A move that separates a pod's volumes, undos to discarded data, a backup of half a unit, a standby copy that seems old,
@@ -28,8 +38,11 @@ class FailedSeedsTest {
     static final List<Long> VOLUMES = List.of(
             9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L, 1798884547797L, 1798885905585L);
 
-    /** A restart that counts as the next change, a change that is blamed for nodes that were cut off, and a clock that hides a dead node. */
-    static final List<Long> ROLLOUTS = List.of(1798744473386L, 1798750968270L, 1798874197093L);
+    /**
+     * A restart that counts as the next change, a change that is blamed for nodes that were cut off, a clock that hides a dead node,
+     * and a backup from a time that another restoration has taken back.
+     */
+    static final List<Long> ROLLOUTS = List.of(1798744473386L, 1798750968270L, 1798874197093L, 1798924703975L);
 
     @Test
     void cluster() {

@@ -33,6 +33,7 @@ final class GuardSurroundings implements GuardPorts, JournalRows {
     private final World world;
     private final SimulatedCluster cluster;
     private final Map<ResourceKey, List<JournalEntry>> rows = new HashMap<>();
+    private final Map<Long, List<JournalEntry>> rowsUpToRevision = new HashMap<>();
     private final RecentRequests proxy;
     private final Authorizer authorizer;
 
@@ -65,15 +66,18 @@ final class GuardSurroundings implements GuardPorts, JournalRows {
         world.after(Duration.ofSeconds(2), this::load);
     }
 
-    /** The history ends with the restored objects. */
+    /** A backup brings the history of its objects, even if an earlier restoration has taken that back. */
     void restored() {
-        rows.forEach((key, own) -> {
+        rows.replaceAll((key, own) -> {
+            for (int i = 0; i < own.size(); i++) {
+                rowsUpToRevision.put(own.get(i).revision(), own.subList(0, i + 1));
+            }
             long last = cluster.journal()
                     .feed()
                     .find(key)
                     .map(StoredObject::revision)
                     .orElse(0L);
-            own.removeIf(row -> row.revision() > last);
+            return new ArrayList<>(rowsUpToRevision.getOrDefault(last, List.of()));
         });
     }
 

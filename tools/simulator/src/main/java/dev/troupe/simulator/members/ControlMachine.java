@@ -80,18 +80,19 @@ final class ControlMachine {
                 files,
                 database,
                 _ -> scenario.network.links(this, clock));
+        long began = scenario.now();
         clock.fork(() -> {
             try {
                 scenario.disasters.beforeStart(this, ports);
                 Replication replication = new Replication(ports);
                 new Jvm(scenario, this, clock).run(replication);
             } catch (IOException | SQLException e) {
-                failedToStart(Failures.text(e));
+                failedToStart(Failures.text(e), began);
             }
         });
     }
 
-    private void failedToStart(String why) {
+    private void failedToStart(String why, long began) {
         scenario.trace(() -> this + " does not start: " + why);
         if (why.contains("was removed")) {
             Objects.requireNonNull(process).end();
@@ -102,7 +103,7 @@ final class ControlMachine {
             scenario.disasters.recoverAgain(this);
         } else {
             scenario.require(
-                    isFull(),
+                    isFull() || (fullUntil > began && why.contains("No space left")),
                     why.contains("No other control node") ? "no second cluster is founded" : "a member can start",
                     () -> why);
         }
