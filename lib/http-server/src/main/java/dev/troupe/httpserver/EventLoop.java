@@ -2,9 +2,13 @@ package dev.troupe.httpserver;
 
 import io.vertx.core.Context;
 import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The event loop of a connection, for use by other threads. */
 public final class EventLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
+
     private EventLoop() {}
 
     /**
@@ -15,7 +19,7 @@ public final class EventLoop {
         try {
             context.runOnContext(ignored -> action.run());
         } catch (RejectedExecutionException stopped) {
-            // the connection of this action is closed
+            LOG.debug("dropped an action for a connection, because its server has stopped", stopped);
         }
     }
 }
