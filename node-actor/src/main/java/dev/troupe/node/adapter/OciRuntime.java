@@ -17,6 +17,8 @@ public record OciRuntime(String name, Path program, Path binary) {
     /** The fastest first. */
     static final List<String> KNOWN = List.of("crun", "runc");
 
+    private static final String CRUN_ON_V1 = "crun-on-v1";
+
     /** How a host's control groups are mounted. */
     enum Cgroups {
         V1,
@@ -32,8 +34,8 @@ public record OciRuntime(String name, Path program, Path binary) {
     }
 
     /**
-     * Those of {@code names}, or absolute paths, that are installed, in this order. If crun would refuse the hybrid
-     * hierarchy, it runs through a small script in {@code directory} that hides the version-2 mount from it.
+     * Those of {@code names}, or absolute paths, that are installed, in this order. crun runs through a {@link CrunScript}
+     * in {@code directory}.
      */
     static List<OciRuntime> installed(List<String> names, Path directory) {
         Cgroups cgroups = cgroups();
@@ -44,8 +46,12 @@ public record OciRuntime(String name, Path program, Path binary) {
     }
 
     OciRuntime behindScript(Cgroups cgroups, Path directory) {
-        boolean refuses = name.equals("crun") && cgroups == Cgroups.HYBRID_WITH_CONTROLLERS;
-        return refuses ? new OciRuntime(name, program, directory.resolve("crun-on-v1")) : this;
+        String script = cgroups == Cgroups.HYBRID_WITH_CONTROLLERS ? CRUN_ON_V1 : "crun";
+        return name.equals("crun") ? new OciRuntime(name, program, directory.resolve(script)) : this;
+    }
+
+    boolean hidesCgroupV2() {
+        return binary.endsWith(CRUN_ON_V1);
     }
 
     /** Whether the binary is a script that must be written first. */

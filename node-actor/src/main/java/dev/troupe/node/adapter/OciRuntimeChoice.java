@@ -39,10 +39,11 @@ final class OciRuntimeChoice {
         String host = fingerprint(installed);
         Optional<OciRuntime> known = remembered(installed, host);
         if (known.isPresent()) {
-            return known.get();
+            return CrunScript.install(known.get());
         }
         List<String> refusals = new ArrayList<>();
-        for (OciRuntime runtime : installed) {
+        for (OciRuntime candidate : installed) {
+            OciRuntime runtime = CrunScript.install(candidate);
             String refusal = tryIt(runtime);
             if (refusal.isEmpty()) {
                 DurableFiles.write(memory(), DurableFiles.Access.READABLE, runtime.name() + "\n" + host);
@@ -86,7 +87,7 @@ final class OciRuntimeChoice {
 
     /** Creates a container and deletes it without starting its process; returns the error, or an empty text. */
     private String tryIt(OciRuntime runtime) throws IOException {
-        ContainerdFolder.writeScript(runtime);
+
         Path bundle = Files.createTempDirectory(settings.directory(), "trial");
         String id =
                 "troupe-" + bundle.getFileName() + "-" + ProcessHandle.current().pid();

@@ -124,9 +124,9 @@ class ContainerdConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "V1, /usr/bin/crun",
-        "V2, /usr/bin/crun",
-        "HYBRID, /usr/bin/crun",
+        "V1, /var/lib/troupe/node/containerd/crun",
+        "V2, /var/lib/troupe/node/containerd/crun",
+        "HYBRID, /var/lib/troupe/node/containerd/crun",
         "HYBRID_WITH_CONTROLLERS, /var/lib/troupe/node/containerd/crun-on-v1",
     })
     void crunRunsOnEveryHierarchy(Cgroups cgroups, Path binary) {

@@ -92,6 +92,30 @@ class ITCriRuntime extends ContainerRuntimeContract {
         remove(sandbox);
     }
 
+    /** An overloaded containerd gives up a deletion after the OCI runtime has removed its state, and then repeats it. */
+    @Test
+    void containersEndThatTheOciRuntimeHasForgotten() throws Exception {
+        SandboxConfig pod = sandbox("forgotten");
+        String sandbox = get(runtime.runPodSandbox(pod));
+        String id = start(sandbox, pod, container("c", "sleep", "1000"));
+
+        forgetAndKill(id);
+        await().until(() -> get(runtime.containerStatus(id)).state() == ContainerState.EXITED);
+        forgetAndKill(sandbox);
+        await().until(() -> !get(runtime.podSandboxStatus(sandbox)).ready());
+
+        assertThat(get(runtime.containerStatus(id)).exitCode()).isEqualTo(137);
+        remove(sandbox);
+    }
+
+    private static void forgetAndKill(String id) throws IOException {
+        Path pid = containerd.settings.state().resolve("io.containerd.runtime.v2.task/k8s.io", id, "init.pid");
+        ContainerdCleanup.delete(containerd.settings.ociState().resolve("k8s.io", id));
+        ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+                .orElseThrow()
+                .destroyForcibly();
+    }
+
     @Test
     void writesLogsAndGoesOnInANewFile() throws Exception {
         SandboxConfig pod = sandbox("logs");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,18 @@ class ITOciRuntimeChoice {
         try (var groups = Files.walk(Path.of("/sys/fs/cgroup"), 2)) {
             String own = "troupe-trial\\d+-" + ProcessHandle.current().pid();
             assertThat(groups.map(path -> path.getFileName().toString())).noneMatch(name -> name.matches(own));
+        }
+    }
+
+    @Test
+    void runsCrunWithoutItsScriptOnAFileSystemWithNoexec() throws IOException {
+        OciRuntime crun = OciRuntime.of(HostPrograms.find("crun"));
+        HostProgram.run("mount", "-t", "tmpfs", "-o", "noexec", "tmpfs", directory.toString());
+        try {
+            assertThat(CrunScript.install(crun.behindScript(OciRuntime.Cgroups.V2, directory)))
+                    .isEqualTo(crun);
+        } finally {
+            HostProgram.run("umount", directory.toString());
         }
     }
 
