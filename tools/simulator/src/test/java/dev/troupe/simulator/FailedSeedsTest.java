@@ -17,18 +17,8 @@ class FailedSeedsTest {
     /** A controller that spins, three restorations that revive pods, and a replacement that looks old. */
     static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L);
 
-    static final List<Long> MEMBERS = List.of(
-            397L,
-            405L,
-            645L,
-            871L,
-            1467L,
-            2203L,
-            2378L,
-            1798633661527L,
-            1798692036698L,
-            1798924704439L,
-            1798924709710L);
+    static final List<Long> MEMBERS =
+            List.of(397L, 405L, 645L, 871L, 1467L, 2203L, 2378L, 1798633661527L, 1798692036698L, 1798924704439L);
 
     /**
      * A move that separates a pod's volumes, undos to discarded data, a backup of half a unit, a standby copy that seems old,

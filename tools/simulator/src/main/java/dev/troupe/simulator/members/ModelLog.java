@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class ModelLog implements MemberLog {
     private static final long HEARTBEAT_MILLIS = 375;
     private static final long SHORTEST_TIMEOUT = 750 * MILLI;
-    static final long LONGEST_TIMEOUT = 1250 * MILLI;
+    private static final long LONGEST_TIMEOUT = 1250 * MILLI;
 
     private final Scenario scenario;
     private final Jvm jvm;

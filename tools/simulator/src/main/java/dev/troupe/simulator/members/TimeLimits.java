@@ -39,7 +39,7 @@ final class TimeLimits {
     private boolean takenOver;
     private boolean onlyOverloaded;
 
-    private record Drill(FaultKind kind, Jvm victim, boolean led, long at, long end) {}
+    private record Drill(FaultKind kind, Jvm victim, long at, long end) {}
 
     TimeLimits(Scenario scenario) {
         this.scenario = scenario;
@@ -47,9 +47,8 @@ final class TimeLimits {
 
     /** Called before the only fault of a run. */
     void drill(FaultKind kind, Jvm victim, long nanos) {
+        drill = new Drill(kind, victim, scenario.now(), scenario.now() + nanos);
         boolean led = victim.log().leads();
-        drill = new Drill(kind, victim, led, scenario.now(), scenario.now() + nanos);
-
         long limit = (kind == FaultKind.PAUSE ? PAUSED + MemberDowning.LOOK_MILLIS * MILLI : LOST + TICK) + WORK;
         if (kind == FaultKind.HUNG_DISK) {
             watchDisk(victim, led);
@@ -125,9 +124,7 @@ final class TimeLimits {
                 && failure != null) {
             long alone = began - drill.at();
             boolean retry = ((ApiException) Failures.cause(failure)).passesSoon();
-            // A follower asks every second only after it has missed its leader.
-            long notice = NOTICE + (drill.led() ? 0 : ModelLog.LONGEST_TIMEOUT);
-            require(retry ? alone <= NO_MAJORITY + notice : alone >= NO_MAJORITY, "Retry-After is " + retry, alone);
+            require(retry ? alone <= NO_MAJORITY + NOTICE : alone >= NO_MAJORITY, "Retry-After is " + retry, alone);
             if (!retry) {
                 scenario.reached(MemberPath.MAJORITY_LOST);
             }
