@@ -1,6 +1,7 @@
 package dev.troupe.storage.operation;
 
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
@@ -73,7 +74,10 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
                                 && each.claim().equals(other.claim().key()));
     }
 
-    /** The operation of another claim that has just done the work of this one. It stands in only once. */
+    /**
+     * The operation of another claim that has just done the work of this one. It stands in only once, and not after a restoration of the
+     * cluster, because the volume may have been lost since.
+     */
     Optional<VolumeOperation> doneBy() {
         String home = facts.home(claim.volume());
         if (!isRecovery(operation)
@@ -82,7 +86,8 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
             return Optional.empty();
         }
         return operations()
-                .filter(each -> each.phase() == Phase.SUCCEEDED)
+                .filter(each -> each.phase() == Phase.SUCCEEDED
+                        && each.object().revision() >= Era.start(facts.feed().head()))
                 .filter(each ->
                         each.claim().equals(operation.claim()) || each.volumes().contains(claim.volumeName()))
                 .max(Comparator.comparingLong(each -> each.object().revision()))

@@ -161,6 +161,16 @@ class OperationUnitTest {
     }
 
     @Test
+    void aVolumeThatIsLostAgainIsRestoredAgainInARestoredCluster() {
+        cluster.nodes.files.clear();
+        cluster.run(Type.RESTORE);
+        cluster.nodes.files.clear();
+        cluster.objects.skipToNextEra();
+        cluster.run(Type.RESTORE, "claimName", "log");
+        assertBoth("n1", "backup");
+    }
+
+    @Test
     void aPromotionTakesTheUnitWithoutAPodAndIsSilentAboutTheDeadNode() {
         cluster.annotate(OperatedCluster.CLASS, VolumePolicy.STANDBY, "10s");
         cluster.settle();

@@ -13,6 +13,7 @@ import dev.troupe.engine.memory.MemoryEntities;
 import dev.troupe.engine.memory.MemoryFeed;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -143,6 +144,8 @@ final class Journal {
                 publish(key);
             }
         });
+        feed.skipTo(Era.start(feed.head()) + Era.SIZE);
+        publish(ROLES.getFirst().key()); // stands for the row that begins the era
     }
 
     boolean isAvailable() {

@@ -28,7 +28,8 @@ final class View implements ChangeFeed {
     private CompletableFuture<Void> connected = CompletableFuture.completedFuture(null);
     private Duration lag = USUAL_LAG;
 
-    private record Row(ResourceKey key, @Nullable StoredObject after) {}
+    private record Row(
+            long revision, ResourceKey key, @Nullable StoredObject after) {}
 
     View(World world, String node, ChangeFeed journal) {
         this.world = world;
@@ -38,8 +39,8 @@ final class View implements ChangeFeed {
     }
 
     void committed(ResourceKey key) {
-        underWay.add(new Row(key, journal.find(key).orElse(null)));
         long revision = journal.head();
+        underWay.add(new Row(revision, key, journal.find(key).orElse(null)));
         overNetwork(() -> applyUpTo(revision));
     }
 
@@ -54,7 +55,7 @@ final class View implements ChangeFeed {
     private void applyUpTo(long revision) {
         while (head() < revision) {
             Row row = underWay.remove();
-            applied.apply(head() + 1, row.key(), row.after());
+            applied.apply(row.revision(), row.key(), row.after());
         }
         while (!awaited.isEmpty() && awaited.firstKey() <= head()) {
             awaited.pollFirstEntry().getValue().complete(null);
