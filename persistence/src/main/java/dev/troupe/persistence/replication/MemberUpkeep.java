@@ -122,6 +122,13 @@ final class MemberUpkeep implements AutoCloseable {
         return follows() || member.raft().roles().isMajority(standings.live());
     }
 
+    /** Without a leader, only new answers count: a follower's last ones may be seconds old. */
+    private void noteMajority() {
+        if (seesMajority()) {
+            majoritySeenAt = clock.nanoTime();
+        }
+    }
+
     private boolean follows() {
         return member.raft()
                 .leader()
@@ -135,9 +142,7 @@ final class MemberUpkeep implements AutoCloseable {
         raft.followRoles();
         if (raft.leader().isPresent()) {
             leaderSeenAt = clock.nanoTime();
-        }
-        if (seesMajority()) {
-            majoritySeenAt = clock.nanoTime();
+            noteMajority();
         }
         if (!raft.leads()) { // a former leader needs this time to withdraw its claim
             nextOffer = Math.max(nextOffer, ticks + 2 * ActiveNode.REPORT_MILLIS / TICK_MILLIS);
@@ -146,7 +151,7 @@ final class MemberUpkeep implements AutoCloseable {
         watchCommits();
         boolean due = ticks++ % (follows() ? TICKS_BETWEEN_A_FOLLOWERS_QUESTIONS : TICKS_BETWEEN_QUESTIONS) == 0;
         if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
-            asking = standings.refresh();
+            asking = standings.refresh().thenRun(this::noteMajority);
             member.machine()
                     .files()
                     .others(member.state().wanted().stream()

@@ -17,16 +17,36 @@ class FailedSeedsTest {
     /** A controller that spins, three restorations that revive pods, and a replacement that looks old. */
     static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L);
 
-    static final List<Long> MEMBERS =
-            List.of(397L, 405L, 645L, 871L, 1467L, 2203L, 2378L, 1798633661527L, 1798692036698L, 1798924704439L);
+    static final List<Long> MEMBERS = List.of(
+            397L,
+            405L,
+            645L,
+            871L,
+            1467L,
+            2203L,
+            2378L,
+            1798633661527L,
+            1798692036698L,
+            1798924704439L,
+            1798924709710L);
 
     /**
      * A move that separates a pod's volumes, undos to discarded data, a backup of half a unit, a standby copy that seems old,
      * a restored move that deletes later writes, a snapshot of what a volume has left behind, a promotion that undo overlooks,
-     * and a report that a restoration takes back unseen.
+     * a report that a restoration takes back unseen, and a lost volume that counts as restored already.
      */
     static final List<Long> VOLUMES = List.of(
-            9L, 11L, 14L, 38L, 74L, 1798873348798L, 1798874177594L, 1798874177721L, 1798884547797L, 1798885905585L);
+            9L,
+            11L,
+            14L,
+            38L,
+            74L,
+            1798873348798L,
+            1798874177594L,
+            1798874177721L,
+            1798884547797L,
+            1798885905585L,
+            1798931507751L);
 
     /**
      * A restart that counts as the next change, a change that is blamed for nodes that were cut off, a clock that hides a dead node,
