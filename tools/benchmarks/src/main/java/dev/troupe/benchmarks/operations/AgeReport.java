@@ -25,9 +25,13 @@ final class AgeReport {
         });
     }
 
-    /** Compares the last two quarters, because Events and the replicated log are kept for an hour. */
+    /**
+     * Compares the last two quarters, because Events, layers and the replicated log are kept for an hour. The usage is left out, because no
+     * setting shortens its week.
+     */
     List<String> growing() {
         return figures.entrySet().stream()
+                .filter(figure -> !figure.getKey().contains("/usage "))
                 .filter(figure -> {
                     DoubleSummaryStatistics third = quarter(figure.getValue(), 2);
                     DoubleSummaryStatistics last = quarter(figure.getValue(), 3);
