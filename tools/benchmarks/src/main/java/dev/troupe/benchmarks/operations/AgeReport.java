@@ -26,12 +26,12 @@ final class AgeReport {
     }
 
     /**
-     * Compares the last two quarters, because Events, layers and the replicated log are kept for an hour. The usage is left out, because no
-     * setting shortens its week.
+     * Compares the last two quarters, because layers and the replicated log are kept for an hour. The usage is left out, because no
+     * setting shortens its week. The registry's size follows the pace of the last hour, so the age of its oldest layer counts instead.
      */
     List<String> growing() {
         return figures.entrySet().stream()
-                .filter(figure -> !figure.getKey().contains("/usage "))
+                .filter(figure -> !figure.getKey().matches(".* in /.*/(pods/usage|node/registry).*"))
                 .filter(figure -> {
                     DoubleSummaryStatistics third = quarter(figure.getValue(), 2);
                     DoubleSummaryStatistics last = quarter(figure.getValue(), 3);

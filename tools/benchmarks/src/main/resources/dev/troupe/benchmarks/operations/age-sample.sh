@@ -37,9 +37,12 @@ sizes() {
   done
   local data=/var/lib/troupe/node
   named() { grep -vE '[0-9a-f]{8}-'; } # the directories of single objects count in their parents
-  du -kx --max-depth=2 $data /run/troupe | named | awk '{print $1 / 1024, "MiB in", $2}'
+  # du counts nothing twice, so the registry is no part of its parent.
+  du -kx --max-depth=2 $data/registry $data /run/troupe | named | awk '{print $1 / 1024, "MiB in", $2}'
   # restic spreads its cache over hundreds of directories, and leaves the empty ones.
-  du --inodes --exclude=volume-archive -x --max-depth=2 $data /run/troupe | named | awk '{print $1, "files in", $2}'
+  du --inodes --exclude=volume-archive -x --max-depth=2 $data/registry $data /run/troupe | named | awk '{print $1, "files in", $2}'
+  find $data/registry/{blobs,uploads} -type f -printf '%T@\n' |
+    awk -v now="$EPOCHSECONDS" 'now - $1 > age {age = now - $1} END {print age / 60, "minutes of the oldest layer"}'
   find $data/pods/volume-copies/btrfs | count "files in the pool"
   du -sk --exclude=age /mnt/shared | awk '{print $1 / 1024, "MiB in the backup target"}'
   pgrep . | count processes
