@@ -31,7 +31,7 @@ final class AgeReport {
      */
     List<String> growing() {
         return figures.entrySet().stream()
-                .filter(figure -> !figure.getKey().matches(".* in /.*/(pods/usage|node/registry).*"))
+                .filter(figure -> !figure.getKey().matches(".*/(pods/usage|node/registry).*"))
                 .filter(figure -> {
                     DoubleSummaryStatistics third = quarter(figure.getValue(), 2);
                     DoubleSummaryStatistics last = quarter(figure.getValue(), 3);
