@@ -70,8 +70,8 @@ record Ageing(OperatedCluster cluster, Duration duration, Path reportFile) {
             }
         } finally {
             acme.destroy();
-            work("end");
         }
+        work("end");
         int failed = Collections.frequency(lines, "failed");
         if (failed > 0 || !report.growing().isEmpty()) {
             throw new IOException("there were " + failed + " failures in " + Collections.frequency(lines, "round")
