@@ -60,6 +60,8 @@ public final class Browser implements AutoCloseable {
                         "--disable-gpu",
                         "--disable-dev-shm-usage",
                         "--disable-background-networking",
+                        // An update of the root certificates aborts the requests of a new browser.
+                        "--disable-component-update",
                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                         "--no-proxy-server",
                         "--window-size=1440,900",
@@ -210,7 +212,13 @@ public final class Browser implements AutoCloseable {
         patiently()
                 .untilAsserted(() -> assertTrue(
                         evaluate("Boolean(" + expression + ")").asBoolean(),
-                        () -> expression + " is false. The page shows: " + text()));
+                        () -> expression + " is false. The page shows: " + text() + "\nIt has loaded: " + loaded()));
+    }
+
+    /** The page's last requests with their status codes, which are 0 for those that the browser has aborted. */
+    private JsonNode loaded() {
+        return evaluate("performance.getEntries().filter(one => 'responseStatus' in one).slice(-10)"
+                + ".map(one => one.name + ' ' + one.responseStatus)");
     }
 
     /** Waits as long as a browser may need on a busy machine. */
