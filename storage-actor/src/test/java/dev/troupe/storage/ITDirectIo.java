@@ -1,5 +1,8 @@
 package dev.troupe.storage;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The loop devices of a node whose disk has a chosen file system and sector size. */
 @SuppressWarnings("NullAway.Init") // start makes the nodes
 class ITDirectIo {
+    // The fields of /sys/block/DEVICE/stat.
+    private static final int MERGED_WRITES = 5;
+    private static final int FLUSHES = 15;
+
     private final LoopImages images = new LoopImages();
 
     @TempDir
@@ -121,6 +128,28 @@ class ITDirectIo {
             assertThat(deviceOf(poolFile())).isEqualTo(new Device(ofDisk, true));
         }
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void thePoolMergesTheWritesOfItsLogAndPassesOnEveryFlush() throws IOException {
+        int commits = 100;
+        Path volume = start("ext4", 512, VolumeForm.FILE_SYSTEM, true);
+        long mergedBefore = countOfPool(MERGED_WRITES);
+        long flushesBefore = countOfPool(FLUSHES);
+
+        for (int commit = 0; commit < commits; commit++) {
+            Files.write(volume.resolve("log"), new byte[8192], CREATE, WRITE, DSYNC);
+        }
+
+        assertThat(countOfPool(MERGED_WRITES) - mergedBefore).isGreaterThanOrEqualTo(commits);
+        // Btrfs flushes before and after its superblock.
+        assertThat(countOfPool(FLUSHES) - flushesBefore).isGreaterThanOrEqualTo(2 * commits);
+    }
+
+    private long countOfPool(int field) throws IOException {
+        Path device = images.device(poolFile()).orElseThrow().getFileName();
+        String counts = Files.readString(Path.of("/sys/block").resolve(device).resolve("stat"));
+        return Long.parseLong(counts.strip().split(" +", -1)[field]);
     }
 
     @Test

@@ -112,11 +112,24 @@ public final class LoopImages implements VolumeImages {
 
     /** A large flush would otherwise put 160 MB ahead of each commit, and of the node's own journal. */
     private static void shortenQueue(Path image) throws IOException {
+        setQueue(image, "nr_requests", "8");
+    }
+
+    /**
+     * For each commit, Btrfs writes adjacent blocks of its log in turns to both copies of the metadata. Only a scheduler merges
+     * them, and a loop device has none by default.
+     */
+    static void mergeWrites(Path image) throws IOException {
+        setQueue(image, "scheduler", "mq-deadline");
+    }
+
+    /** A device also works without the setting, for example in a container whose /sys is read-only. */
+    private static void setQueue(Path image, String setting, String value) throws IOException {
         for (Path device : LoopDevices.of(image)) {
-            Subprocess.Result result = Subprocess.run(
-                    List.of("tee", "/sys/block/" + device.getFileName() + "/queue/nr_requests"), "8", NO_LIMIT);
+            String file = "/sys/block/" + device.getFileName() + "/queue/" + setting;
+            Subprocess.Result result = Subprocess.run(List.of("tee", file), value, NO_LIMIT);
             if (!result.ok()) {
-                LOG.debug("the queue of {} keeps its length: {}", device, result.said());
+                LOG.debug("cannot set {} to {}: {}", file, value, result.said());
             }
         }
     }

@@ -40,6 +40,9 @@ public enum PoolFormat {
 
     public void mount(Path file, Path folder) throws IOException {
         LoopImages.mountFile(file, type, "nodev,nosuid,noexec," + options, folder);
+        if (this == BTRFS) {
+            LoopImages.mergeWrites(file);
+        }
     }
 
     /** Fails while a volume in the pool is in use. */
