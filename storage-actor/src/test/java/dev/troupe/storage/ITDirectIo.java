@@ -143,7 +143,7 @@ class ITDirectIo {
 
         assertThat(countOfPool(MERGED_WRITES) - mergedBefore).isGreaterThanOrEqualTo(commits);
         // Btrfs flushes before and after its superblock.
-        assertThat(countOfPool(FLUSHES) - flushesBefore).isGreaterThanOrEqualTo(2 * commits);
+        assertThat(countOfPool(FLUSHES) - flushesBefore).isGreaterThanOrEqualTo(2L * commits);
     }
 
     private long countOfPool(int field) throws IOException {
