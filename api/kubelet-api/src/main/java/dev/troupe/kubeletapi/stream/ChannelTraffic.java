@@ -41,7 +41,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     ChannelTraffic(
             ServerWebSocket client, NetSocket backend, SubProtocol protocol, Channels channels, StreamRelay.End relay) {
         this.client = client;
-        this.spdy = new SpdyClient(backend, this);
+        this.spdy = new SpdyClient(backend::write, this);
         this.protocol = protocol;
         this.channels = channels;
         this.relay = relay;
@@ -74,7 +74,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
                 .sorted(Comparator.comparingInt(Channels.Channel::number))
                 .toList()) {
             if (channel.greeting() != null) {
-                protocol.send(client, channel.number(), channel.greeting());
+                protocol.send(client, channel.number(), Buffer.buffer(channel.greeting()));
             }
         }
         return allAccepted.future().andThen(_ -> vertx.cancelTimer(timer));
@@ -95,14 +95,13 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     }
 
     @Override
-    public void fromClient(Buffer bytes) {
-        byte[] message = bytes.getBytes();
-        if (message.length == 0) {
+    public void fromClient(Buffer message) {
+        if (message.length() == 0) {
             return;
         }
         int channel = protocol.channel(message);
         if (channel == CLOSE && protocol.closesChannels()) {
-            Integer ended = message.length == 2 ? streams.remove((int) message[1]) : null;
+            Integer ended = message.length() == 2 ? streams.remove((int) message.getByte(1)) : null;
             if (ended != null) {
                 spdy.end(ended);
             }
@@ -120,7 +119,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     }
 
     @Override
-    public void received(int stream, byte[] data) {
+    public void received(int stream, Buffer data) {
         Channels.Channel channel = byStream.get(stream);
         if (channel != null) {
             protocol.send(client, channel.number(), data);
@@ -148,7 +147,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void failIfIncomplete(String why) {
         for (int channel : withoutResult) {
-            protocol.send(client, channel, Channels.failure(why, endsWithStatus));
+            protocol.send(client, channel, Buffer.buffer(Channels.failure(why, endsWithStatus)));
         }
     }
 

@@ -4,9 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.spdy.DefaultSpdyDataFrame;
 import io.netty.handler.codec.spdy.DefaultSpdySynStreamFrame;
-import io.netty.handler.codec.spdy.SpdyDataFrame;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
 import io.netty.handler.codec.spdy.SpdyGoAwayFrame;
 import io.netty.handler.codec.spdy.SpdyPingFrame;
@@ -15,31 +13,24 @@ import io.netty.handler.codec.spdy.SpdySynReplyFrame;
 import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetSocket;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The client side of SPDY/3.1 as container runtimes use it: streams with headers, without flow control per stream. All
  * calls must come on the connection's event loop.
+ *
+ * <p>Netty's codec gets only whole control frames. With data frames, its buffer would keep all output until a read happened to end with a
+ * frame, which takes up to hundreds of megabytes if the client is slow.
  */
 final class SpdyClient {
-    /**
-     * The maximum size of a data frame. Frames are passed on whole, because a runtime sends the result of a command in
-     * one.
-     */
-    private static final int MAX_DATA_BYTES = 1024 * 1024;
-
-    private static final int MAX_HEADER_BYTES = 16 * 1024;
-    private static final int COMPRESSION_LEVEL = 6;
-    private static final int WINDOW_BITS = 15;
-    private static final int MEMORY_LEVEL = 8;
-
     /** Receives events from the other side. */
     interface Listener {
         /** The other side has accepted the stream. */
         void accepted(int stream);
 
-        void received(int stream, byte[] data);
+        /** Gets a whole frame's data, because a runtime sends the result of a command in one. */
+        void received(int stream, Buffer data);
 
         /** The other side has closed the stream. */
         void ended(int stream);
@@ -48,13 +39,13 @@ final class SpdyClient {
         void leaving();
     }
 
-    private final EmbeddedChannel codec = new EmbeddedChannel(new SpdyFrameCodec(
-            SpdyVersion.SPDY_3_1, MAX_DATA_BYTES, MAX_HEADER_BYTES, COMPRESSION_LEVEL, WINDOW_BITS, MEMORY_LEVEL));
-    private final NetSocket socket;
+    private final EmbeddedChannel codec = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
+    private final Consumer<Buffer> socket;
     private final Listener listener;
     private int nextStream = 1;
+    private Buffer partialFrame = Buffer.buffer();
 
-    SpdyClient(NetSocket socket, Listener listener) {
+    SpdyClient(Consumer<Buffer> socket, Listener listener) {
         this.socket = socket;
         this.listener = listener;
     }
@@ -69,21 +60,22 @@ final class SpdyClient {
         return stream;
     }
 
-    void send(int stream, byte[] data) {
-        if (data.length > 0) {
-            send(new DefaultSpdyDataFrame(stream, Unpooled.wrappedBuffer(data)));
+    /** @param data less than the 16 MiB that a frame can have */
+    void send(int stream, Buffer data) {
+        if (data.length() > 0) {
+            socket.accept(SpdyFrames.data(stream, data));
         }
     }
 
     /** Closes this side of a stream. */
     void end(int stream) {
-        send(new DefaultSpdyDataFrame(stream).setLast(true));
+        socket.accept(SpdyFrames.lastData(stream, Buffer.buffer()));
     }
 
     private void send(Object frame) {
         codec.writeOutbound(frame);
         for (ByteBuf out = codec.readOutbound(); out != null; out = codec.readOutbound()) {
-            socket.write(Buffer.buffer(ByteBufUtil.getBytes(out)));
+            socket.accept(Buffer.buffer(ByteBufUtil.getBytes(out)));
             out.release();
         }
     }
@@ -94,6 +86,33 @@ final class SpdyClient {
      * @throws RuntimeException if they are not SPDY
      */
     void receive(Buffer bytes) {
+        Buffer frames = partialFrame.appendBuffer(bytes);
+        int start = 0;
+        while (codec.isOpen() && SpdyFrames.isWhole(frames, start)) {
+            Buffer frame = frames.slice(start, start + SpdyFrames.frameBytes(frames, start));
+            start += frame.length();
+            if (SpdyFrames.isControl(frame, 0)) {
+                receiveControl(frame);
+            } else {
+                receiveData(frame);
+            }
+        }
+        if (start > 0) {
+            partialFrame = frames.getBuffer(start, frames.length());
+        }
+    }
+
+    private void receiveData(Buffer frame) {
+        int stream = frame.getInt(0);
+        if (frame.length() > SpdyFrames.HEADER_BYTES) {
+            listener.received(stream, frame.slice(SpdyFrames.HEADER_BYTES, frame.length()));
+        }
+        if (SpdyFrames.isLast(frame, 0)) {
+            listener.ended(stream);
+        }
+    }
+
+    private void receiveControl(Buffer bytes) {
         codec.writeInbound(Unpooled.wrappedBuffer(bytes.getBytes()));
         for (Object frame = codec.readInbound(); frame != null; frame = codec.readInbound()) {
             try {
@@ -106,14 +125,6 @@ final class SpdyClient {
 
     private void take(Object frame) {
         switch (frame) {
-            case SpdyDataFrame data -> {
-                if (data.content().isReadable()) {
-                    listener.received(data.streamId(), ByteBufUtil.getBytes(data.content()));
-                }
-                if (data.isLast()) {
-                    listener.ended(data.streamId());
-                }
-            }
             case SpdySynReplyFrame reply -> listener.accepted(reply.streamId());
             case SpdyRstStreamFrame reset -> listener.ended(reset.streamId());
             case SpdyPingFrame ping -> {

@@ -1,5 +1,11 @@
 package dev.troupe.kubeletapi.stream;
 
+import static dev.troupe.kubeletapi.stream.SpdyFrames.HEADER_BYTES;
+import static dev.troupe.kubeletapi.stream.SpdyFrames.frameBytes;
+import static dev.troupe.kubeletapi.stream.SpdyFrames.isControl;
+import static dev.troupe.kubeletapi.stream.SpdyFrames.isLast;
+import static dev.troupe.kubeletapi.stream.SpdyFrames.isWhole;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
@@ -22,13 +28,9 @@ final class SpdyCommand implements StreamRelay.Protocol {
     /** Clients open their streams before they send anything else. */
     private static final int MAX_OPENING_BYTES = 16 * 1024;
 
-    private static final int HEADER_BYTES = 8;
     private static final int TYPE_OFFSET = 2;
-    private static final int FLAGS_OFFSET = 4;
-    private static final int LENGTH_OFFSET = 5;
     private static final int RST_STREAM = 3;
     private static final int GOAWAY = 7;
-    private static final byte FIN = 1;
 
     private enum State {
         /** The client has not opened its stream for errors. */
@@ -122,11 +124,7 @@ final class SpdyCommand implements StreamRelay.Protocol {
         if (state == State.AWAITED) {
             state = State.SETTLED;
             byte[] failure = Channels.failure(why, endsWithStatus);
-            client.write(Buffer.buffer()
-                    .appendInt(errorStream)
-                    .appendByte(FIN)
-                    .appendMedium(failure.length)
-                    .appendBytes(failure));
+            client.write(SpdyFrames.lastData(errorStream, Buffer.buffer(failure)));
         }
     }
 
@@ -143,20 +141,6 @@ final class SpdyCommand implements StreamRelay.Protocol {
             return type == GOAWAY || (type == RST_STREAM && frames.getInt(start + HEADER_BYTES) == errorStream);
         }
         boolean hasData = frameBytes(frames, start) > HEADER_BYTES;
-        boolean isLast = (frames.getByte(start + FLAGS_OFFSET) & FIN) != 0;
-        return frames.getInt(start) == errorStream && (hasData || isLast);
-    }
-
-    private static boolean isWhole(Buffer frames, int start) {
-        int left = frames.length() - start;
-        return left >= HEADER_BYTES && left >= frameBytes(frames, start);
-    }
-
-    private static int frameBytes(Buffer frames, int start) {
-        return HEADER_BYTES + frames.getUnsignedMedium(start + LENGTH_OFFSET);
-    }
-
-    private static boolean isControl(Buffer frames, int start) {
-        return frames.getByte(start) < 0;
+        return frames.getInt(start) == errorStream && (hasData || isLast(frames, start));
     }
 }

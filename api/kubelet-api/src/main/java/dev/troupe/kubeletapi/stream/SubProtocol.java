@@ -2,7 +2,6 @@ package dev.troupe.kubeletapi.stream;
 
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
@@ -59,18 +58,18 @@ enum SubProtocol {
     }
 
     /** Sends a message on a channel. */
-    void send(ServerWebSocket to, int channel, byte[] data) {
+    void send(ServerWebSocket to, int channel, Buffer data) {
         if (base64) {
-            to.writeTextMessage((char) ('0' + channel) + Base64.getEncoder().encodeToString(data));
+            to.writeTextMessage((char) ('0' + channel) + Base64.getEncoder().encodeToString(data.getBytes()));
         } else {
             to.writeBinaryMessage(
-                    Buffer.buffer(data.length + 1).appendByte((byte) channel).appendBytes(data));
+                    Buffer.buffer(data.length() + 1).appendByte((byte) channel).appendBuffer(data));
         }
     }
 
     /** The channel of a message, which must not be empty. */
-    int channel(byte[] message) {
-        return base64 ? message[0] - '0' : Byte.toUnsignedInt(message[0]);
+    int channel(Buffer message) {
+        return base64 ? message.getByte(0) - '0' : message.getUnsignedByte(0);
     }
 
     /**
@@ -78,8 +77,8 @@ enum SubProtocol {
      *
      * @throws IllegalArgumentException if it must be base64 and is not
      */
-    byte[] content(byte[] message) {
-        byte[] content = Arrays.copyOfRange(message, 1, message.length);
-        return base64 ? Base64.getDecoder().decode(content) : content;
+    Buffer content(Buffer message) {
+        Buffer content = message.slice(1, message.length());
+        return base64 ? Buffer.buffer(Base64.getDecoder().decode(content.getBytes())) : content;
     }
 }
