@@ -33,6 +33,11 @@ final class PodExec implements WebSocket.Listener {
     private static final int MESSAGE_BYTES = 256 * 1024;
     private static final int MAX_ERROR_BYTES = 2000;
 
+    static {
+        // By default, the JDK hands a message to TLS in pieces of 16 KiB, and waits for each of them.
+        System.setProperty("jdk.httpclient.websocket.writeBufferSize", Integer.toString(MESSAGE_BYTES));
+    }
+
     private final OutputStream output;
     private final LongConsumer progress;
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();

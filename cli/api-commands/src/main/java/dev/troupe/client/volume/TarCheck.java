@@ -33,6 +33,7 @@ final class TarCheck {
     private static final Pattern OCTAL = Pattern.compile("[0-7]+");
 
     private final InputStream input;
+    private final byte[] skipped = new byte[STEP_BYTES];
     private long position;
     private long dataLeft;
     private OptionalLong paxSize = OptionalLong.empty();
@@ -50,7 +51,9 @@ final class TarCheck {
      */
     boolean advance() throws IOException {
         if (dataLeft > 0) {
-            dataLeft -= read((int) Math.min(dataLeft, STEP_BYTES)).length;
+            int count = (int) Math.min(dataLeft, STEP_BYTES);
+            read(skipped, count);
+            dataLeft -= count;
             return true;
         }
         byte[] header = input.readNBytes(BLOCK_BYTES);
@@ -135,12 +138,17 @@ final class TarCheck {
     }
 
     private byte[] read(int count) throws IOException {
-        byte[] bytes = input.readNBytes(count);
-        position += bytes.length;
-        if (bytes.length < count) {
+        byte[] bytes = new byte[count];
+        read(bytes, count);
+        return bytes;
+    }
+
+    private void read(byte[] bytes, int count) throws IOException {
+        int found = input.readNBytes(bytes, 0, count);
+        position += found;
+        if (found < count) {
             throw cutOff();
         }
-        return bytes;
     }
 
     private IOException cutOff() {

@@ -104,7 +104,7 @@ begin() {
 
 # The argument is "gzip" or "plain".
 unpack() {
-  local end untar=(read_all tar -C "$work/new" --block-number --preserve-permissions -xf -)
+  local end untar=(read_all tar -C "$work/new" --record-size=64K --block-number --preserve-permissions -xf -)
   trap settle EXIT # The client may be gone.
   echo ready
   if [ "$argument" = gzip ]; then end=$(gunzip_all | "${untar[@]}"); else end=$("${untar[@]}"); fi
