@@ -26,8 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** Gets the content for a unit of copies. A transfer that is cut leaves its draft, and the next one gets only the rest. */
@@ -47,14 +45,13 @@ final class CopyReceiver {
     private final CopyFiles files;
     private final InstantCopies snapshots;
     private final VolumeExchange sources;
-
-    /** When the bytes that this node has received so far have had their time. */
-    private final AtomicLong paidUntil = new AtomicLong(System.nanoTime());
+    private final TransferRate rate;
 
     CopyReceiver(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshots, CopySender own) {
         this.node = node;
         this.files = files;
         this.snapshots = snapshots;
+        this.rate = new TransferRate(node.bytesPerSecond(), System.nanoTime());
         this.sources = (source, copy, request) ->
                 (source.equals(node.name()) ? own : node.peers()).call(source, copy, request);
     }
@@ -258,10 +255,6 @@ final class CopyReceiver {
     }
 
     private void pay(long bytes) {
-        long cost = TimeUnit.SECONDS.toNanos(bytes) / node.bytesPerSecond();
-        long now = System.nanoTime();
-        // The time of the request itself counts too.
-        long until = paidUntil.updateAndGet(paid -> now + Math.max(paid - now, -cost) + cost);
-        LockSupport.parkNanos(until - now);
+        LockSupport.parkNanos(rate.pauseAfter(bytes, System.nanoTime()).toNanos());
     }
 }
