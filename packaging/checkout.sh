@@ -161,6 +161,7 @@ run_benchmark() {
   [ "${1:-}" != overlay ] || require 'iperf3 iperf3 iperf3'
   [ "${1:-}" != encryption ] || require "iperf3 iperf3 iperf3
 $wireguard_programs"
+  [ "${1:-}" != backup ] || require 'restic restic restic'
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'

@@ -34,6 +34,8 @@ import picocli.CommandLine.Command;
             VolumesBenchmark.class,
             JvmsBenchmark.class,
             VolumePoolBenchmark.class,
+            StreamsBenchmark.class,
+            BackupBenchmark.class,
             ServicesBenchmark.class,
             DnsBenchmark.class,
             PastBenchmark.class,

@@ -168,7 +168,7 @@ public final class BenchCluster implements AutoCloseable {
     }
 
     /** A new directory with the right permissions and a short path. */
-    static ClusterDirectory freshDirectory() throws IOException {
+    public static ClusterDirectory freshDirectory() throws IOException {
         Path directory = Files.createTempDirectory("tb");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         return ClusterDirectory.of(directory);
