@@ -139,7 +139,7 @@ public final class ClusterDns implements ServiceListener {
     public DnsServer serve(InetAddress address, int port, Path resolvConf, boolean ofTheMachine, TakenPorts taken) {
         OtherServers others = new OtherServers(resolvConf, address.getHostAddress(), ofTheMachine, System::nanoTime);
         others.get();
-        DnsServer started = DnsServer.start(address, port, new Current(others), taken);
+        DnsServer started = DnsServer.start(address, port, new Current(others), this::changes, taken);
         server = started;
         return started;
     }

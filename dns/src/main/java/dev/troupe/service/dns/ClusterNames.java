@@ -128,6 +128,7 @@ final class ClusterNames {
                 namespaces.put(labels.get(labels.size() - 2), 1);
             }
         }
+        changes.incrementAndGet();
     }
 
     /** Grows with each change of a record. */

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +35,10 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 
-/** Answers DNS queries on one address by UDP and TCP (RFC 1035, 7766), each on its own virtual thread. */
+/**
+ * Answers DNS queries on one address by UDP and TCP (RFC 1035, 7766). Each is resolved on its own virtual thread, because it
+ * may wait or take long. Waking that thread costs more than most queries, so the receiver itself sends {@link PreparedAnswers}.
+ */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
     private static final FailureLog FAILURES = new FailureLog(LOG, "dns");
@@ -48,14 +53,16 @@ public final class DnsServer implements AutoCloseable {
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private final TakenPorts taken;
     private final Supplier<Resolution> resolution;
+    private final PreparedAnswers prepared;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore room = new Semaphore(AT_ONCE);
     private final Semaphore lines = new Semaphore(CONNECTIONS);
     private volatile int port;
     private volatile boolean receiving;
 
-    private DnsServer(Supplier<Resolution> resolution, TakenPorts taken) {
+    private DnsServer(Supplier<Resolution> resolution, LongSupplier changes, TakenPorts taken) {
         this.resolution = resolution;
+        this.prepared = new PreparedAnswers(changes);
         this.taken = taken;
     }
 
@@ -63,9 +70,11 @@ public final class DnsServer implements AutoCloseable {
      * Starts to serve by UDP and by TCP, independently; retries while a port is in use.
      *
      * @param port 0 for any, the same for both protocols
+     * @param changes grows after each change of a name or a rule
      */
-    static DnsServer start(InetAddress address, int port, Supplier<Resolution> resolution, TakenPorts taken) {
-        DnsServer server = new DnsServer(resolution, taken);
+    static DnsServer start(
+            InetAddress address, int port, Supplier<Resolution> resolution, LongSupplier changes, TakenPorts taken) {
+        DnsServer server = new DnsServer(resolution, changes, taken);
         server.listen(new InetSocketAddress(address, port));
         server.hear(new InetSocketAddress(address, port == 0 ? server.port : port));
         return server;
@@ -142,23 +151,27 @@ public final class DnsServer implements AutoCloseable {
                 }
                 continue;
             }
-            if (!room.tryAcquire()) {
-                // Too many queries at once: the client asks again.
-                continue;
-            }
             byte[] query = Arrays.copyOf(packet.getData(), packet.getLength());
-            handle(room, () -> {
-                try {
-                    byte[] answer = answer(query, false);
-                    if (answer.length > 0) {
-                        datagrams.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
-                    }
-                } catch (IOException e) {
-                    if (!datagrams.isClosed()) {
-                        FAILURES.warn("send a response to", packet.getSocketAddress(), e);
-                    }
-                }
-            });
+            SocketAddress client = packet.getSocketAddress();
+            byte[] known = prepared.find(query);
+            if (known != null) {
+                send(datagrams, known, client);
+            } else if (room.tryAcquire()) {
+                handle(room, () -> send(datagrams, answer(query, false), client));
+            }
+            // Otherwise there are too many queries at once, and the client asks again.
+        }
+    }
+
+    private static void send(DatagramSocket datagrams, byte[] answer, SocketAddress client) {
+        try {
+            if (answer.length > 0) {
+                datagrams.send(new DatagramPacket(answer, answer.length, client));
+            }
+        } catch (IOException e) {
+            if (!datagrams.isClosed()) {
+                FAILURES.warn("send a response to", client, e);
+            }
         }
     }
 
@@ -227,6 +240,7 @@ public final class DnsServer implements AutoCloseable {
         if (query.getHeader().getFlag(Flags.QR)) {
             return new byte[0];
         }
+        long version = prepared.version();
         Message answer;
         try {
             answer = resolution.get().answer(query);
@@ -234,11 +248,16 @@ public final class DnsServer implements AutoCloseable {
             LOG.warn("cannot answer {}", query.getQuestion(), e);
             answer = DnsAnswers.plain(query, Rcode.SERVFAIL);
         }
+        if (whole) {
+            return DnsAnswers.toWire(answer, LARGEST_BYTES);
+        }
         OPTRecord options = query.getOPT();
         int room = options == null
                 ? PLAIN_BYTES
                 : Math.clamp(options.getPayloadSize(), PLAIN_BYTES, DnsAnswers.PAYLOAD_BYTES);
-        return DnsAnswers.toWire(answer, whole ? LARGEST_BYTES : room);
+        byte[] datagram = DnsAnswers.toWire(answer, room);
+        prepared.offer(bytes, version, answer, datagram);
+        return datagram;
     }
 
     @Override

@@ -311,7 +311,8 @@ class ClusterDnsTest {
         names.complete();
         InetAddress here = InetAddress.ofLiteral("127.0.0.1");
         try (DnsServer other = outer.serve(here, 0, directory.resolve("none"), true, new TakenPorts());
-                DnsServer inner = DnsServer.start(here, 0, asking(names, to(other)), new TakenPorts())) {
+                DnsServer inner =
+                        DnsServer.start(here, 0, asking(names, to(other)), names::changes, new TakenPorts())) {
             SimpleResolver resolver = to(inner);
             assertThat(resolver.send(query("out.default.svc.cluster.local.", Type.A))
                             .getSection(Section.ANSWER))
