@@ -69,6 +69,25 @@ final class ProxyServerTest {
         }
     }
 
+    /** The proxy often reads the request and the end of the input together. */
+    @Test
+    void answersAClientThatHasEndedItsOutput(@TempDir Path directory) throws IOException {
+        try (RunningProxy proxy = new RunningProxy(directory, true, NO_NAMES)) {
+            replaceGuards(proxy, 0);
+            for (int i = 0; i < 50; i++) {
+                try (Socket socket = new Socket("127.0.0.1", proxy.http)) {
+                    socket.getOutputStream()
+                            .write("GET /admin HTTP/1.1\r\nHost: h0.example\r\n\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
+                    socket.shutdownOutput();
+                    assertThat(socket.getInputStream().readAllBytes())
+                            .asString(StandardCharsets.US_ASCII)
+                            .startsWith("HTTP/1.1 403");
+                }
+            }
+        }
+    }
+
     private static void replaceGuards(RunningProxy proxy, int round) throws IOException {
         for (int host = 0; host < HOSTS; host++) {
             proxy.remove(Resources.INGRESSES, "shop/guard-" + host + "-" + (round - 1));

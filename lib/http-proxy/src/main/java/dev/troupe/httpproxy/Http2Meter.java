@@ -96,7 +96,7 @@ final class Http2Meter extends Http2FrameListenerDecorator implements Connection
     /** Netty keeps a stream until its reset has been sent. */
     private void evict(int id) {
         codec.resetStream(vertx, id, Http2Error.ENHANCE_YOUR_CALM.code(), vertx.newPromise());
-        vertx.flush();
+        FlushBatcher.flushNow(vertx.channel());
         if (streams.containsKey(id) || switching) {
             connection.abort();
         }

@@ -108,6 +108,9 @@ public final class ReverseProxy {
                     VertxInternals.channel(connection).pipeline().addAfter("codec", null, new RawTargets());
                     notice.accept(connection);
                     Http1ReadThrottle.install(connection);
+                    if (metered) {
+                        FlushBatcher.install(connection);
+                    }
                     connection.exceptionHandler(failure -> LOG.debug("a connection to a backend failed", failure));
                 })
                 .build();

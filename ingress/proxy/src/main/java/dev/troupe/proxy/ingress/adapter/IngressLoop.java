@@ -2,6 +2,7 @@ package dev.troupe.proxy.ingress.adapter;
 
 import dev.troupe.httpproxy.ConnectionMeter;
 import dev.troupe.httpproxy.EventLoops;
+import dev.troupe.httpproxy.FlushBatcher;
 import dev.troupe.httpproxy.Http2WritabilityWatchdog;
 import dev.troupe.httpproxy.IdleConnectionLimiter;
 import dev.troupe.httpproxy.ProxySettings;
@@ -88,6 +89,7 @@ public final class IngressLoop {
                             ConnectionMeter.notice(connection);
                             RequestTrailers.notice(connection);
                             Http2WritabilityWatchdog.watch(connection);
+                            FlushBatcher.install(connection);
                             clients.opened(connection);
                         })
                         .requestHandler(request -> {
