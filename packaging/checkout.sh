@@ -164,6 +164,8 @@ $wireguard_programs"
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'
+  [ "${1:-}" != ingress ] || require 'nginx nginx nginx
+h2load nghttp2-client nghttp2' install_without_services
   [ "${1:-}" != operations ] || require "$operations_programs" install_without_services
   [ "${1:-}" != junit ] || maven -pl tools/test-queue dependency:build-classpath -Dmdep.outputFile=target/test-class-path
   build tools/benchmarks

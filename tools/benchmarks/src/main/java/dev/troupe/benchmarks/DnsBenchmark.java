@@ -5,7 +5,9 @@ import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.measure.Latencies;
 import dev.troupe.benchmarks.measure.Load;
+import dev.troupe.benchmarks.measure.PairedMeasurement;
 import dev.troupe.benchmarks.peer.DnsPerf;
+import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.network.NetworkNamespace;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -16,13 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +40,10 @@ final class DnsBenchmark implements Callable<Integer> {
     private static final String OURS = "10.96.0.10";
     private static final int DNSMASQ_PORT = 5353;
     private static final int DNS_PORT = 53;
-    private static final int ROUNDS = 3;
+
+    /** Far more than the answers that a node keeps, so it resolves each query. */
+    private static final int MISSING_NAMES = 100_000;
+
     private static final int FRESH = 200;
     private static final int ANSWER_MILLIS = 5000;
     private static final long POLL_INTERVAL_NANOS = 500_000;
@@ -47,8 +53,14 @@ final class DnsBenchmark implements Callable<Integer> {
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
 
-    @Option(names = "--seconds", defaultValue = "5", description = "The duration of each measurement.")
+    @Option(names = "--seconds", defaultValue = "2", description = "The duration of each measurement.")
     private int seconds;
+
+    @Option(names = "--rounds", defaultValue = "5", description = "The number of measurements at the highest rate.")
+    private int rounds;
+
+    @Option(names = "--warm-up", defaultValue = "10", description = "Seconds of queries before the measurements.")
+    private int warmUpSeconds;
 
     @Option(names = "--rate", defaultValue = "2000", description = "Queries a second when latencies are measured.")
     private int rate;
@@ -62,8 +74,13 @@ final class DnsBenchmark implements Callable<Integer> {
             Map<String, String> addresses = make(client, names);
             Path folder = Files.createTempDirectory("troupe-dns");
             Path queries = Files.writeString(
-                    folder.resolve("queries"),
+                    folder.resolve("services"),
                     addresses.keySet().stream().map(name -> name + " A\n").collect(Collectors.joining()));
+            Path missing = Files.write(
+                    folder.resolve("missing"),
+                    IntStream.range(0, MISSING_NAMES)
+                            .mapToObj(i -> "m" + i + ".bench.svc.cluster.local A")
+                            .toList());
             Path hosts = Files.writeString(
                     folder.resolve("hosts"),
                     addresses.entrySet().stream()
@@ -72,39 +89,29 @@ final class DnsBenchmark implements Callable<Integer> {
             long node = cluster.nodePid();
             Latencies known = NetworkNamespace.call(node, () -> createToAnswer(client));
             try (DnsPerf.Dnsmasq dnsmasq = DnsPerf.dnsmasq(node, DNSMASQ_PORT, hosts)) {
-                DnsPerf ours = new DnsPerf(node, OURS, DNS_PORT, queries);
-                DnsPerf theirs = new DnsPerf(node, dnsmasq.address(), DNSMASQ_PORT, queries);
-                ours.flatOut(seconds);
-                double our = 0;
-                double their = 0;
-                Latencies ourLatencies = new Latencies();
-                Latencies theirLatencies = new Latencies();
-                for (int round = 0; round < ROUNDS; round++) {
-                    our = Math.max(our, ours.flatOut(seconds));
-                    their = Math.max(their, theirs.flatOut(seconds));
-                    ours.steady(seconds, rate, ourLatencies);
-                    theirs.steady(seconds, rate, theirLatencies);
+                for (Path file : List.of(queries, missing)) {
+                    DnsPerf ours = new DnsPerf(node, OURS, DNS_PORT, file);
+                    DnsPerf theirs = new DnsPerf(node, dnsmasq.address(), DNSMASQ_PORT, file);
+                    System.out.println("dns names=" + file.getFileName() + ' ' + compare(ours, theirs));
                 }
-                System.out.println(String.format(
-                                Locale.ROOT,
-                                "dns names=%d queries/s=%.0f dnsmasq/s=%.0f ratio=%.2f at %d/s: ",
-                                names,
-                                our,
-                                their,
-                                our / their,
-                                rate)
-                        + ourLatencies.line("latency")
-                        + ' '
-                        + theirLatencies.line("dnsmasq")
-                        + ' '
-                        + known.line("createToAnswer"));
+                System.out.println("dns " + known.line("createToAnswer"));
             } finally {
-                Files.delete(queries);
-                Files.delete(hosts);
-                Files.delete(folder);
+                FileTrees.delete(folder);
             }
         }
         return 0;
+    }
+
+    private String compare(DnsPerf ours, DnsPerf theirs) throws Exception {
+        ours.flatOut(warmUpSeconds);
+        PairedMeasurement rates =
+                PairedMeasurement.inTurns(rounds, () -> ours.flatOut(seconds), () -> theirs.flatOut(seconds));
+        Latencies ourLatencies = new Latencies();
+        Latencies theirLatencies = new Latencies();
+        ours.steady(seconds, rate, ourLatencies);
+        theirs.steady(seconds, rate, theirLatencies);
+        return rates.line("queries/s") + " at " + rate + "/s: " + ourLatencies.line("latency") + ' '
+                + theirLatencies.line("dnsmasq");
     }
 
     /** From the request that creates a Service until this node resolves its name. */

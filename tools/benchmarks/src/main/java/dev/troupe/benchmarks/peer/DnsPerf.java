@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class DnsPerf {
     private static final Pattern RATE = Pattern.compile("Queries per second:\\s+([0-9.]+)");
     private static final Pattern LOST = Pattern.compile("Queries lost:\\s+(\\d+)");
-    private static final Pattern ANSWER = Pattern.compile("> NOERROR \\S+ A ([0-9.]+)");
+    private static final Pattern ANSWER = Pattern.compile("> (?:NOERROR|NXDOMAIN) \\S+ A ([0-9.]+)");
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int CLIENTS = 16;
 
@@ -93,6 +93,7 @@ public final class DnsPerf {
                 "--conf-file=/dev/null",
                 "--no-resolv",
                 "--no-hosts",
+                "--local=/cluster.local/",
                 "--user=root",
                 "--pid-file=",
                 "--addn-hosts=" + hosts,

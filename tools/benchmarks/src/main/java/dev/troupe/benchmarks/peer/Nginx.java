@@ -1,6 +1,7 @@
 package dev.troupe.benchmarks.peer;
 
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.pki.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,10 @@ public final class Nginx implements AutoCloseable {
             upstream backend { server %1$s:%2$d; keepalive 256; keepalive_requests 100000000; }
             server {
               listen %1$s:%3$d reuseport;
+              listen %1$s:%4$d reuseport ssl http2;
+              ssl_protocols TLSv1.3;
+              ssl_certificate tls.crt;
+              ssl_certificate_key tls.key;
               location / {
                 proxy_pass http://backend;
                 proxy_http_version 1.1;
@@ -40,6 +45,7 @@ public final class Nginx implements AutoCloseable {
                 proxy_set_header X-Forwarded-For $remote_addr;
                 proxy_set_header X-Forwarded-Proto $scheme;
                 proxy_set_header X-Forwarded-Host $host;
+                proxy_set_header X-Forwarded-Port $server_port;
               }
             }""";
 
@@ -53,16 +59,20 @@ public final class Nginx implements AutoCloseable {
 
     /** An nginx that answers every request with a kilobyte. */
     public static Nginx answering(long netnsPid, String address, int port) throws IOException {
-        return start(netnsPid, ANSWERING.formatted(address, port, "x".repeat(BODY_CHARS)));
+        Path folder = Files.createTempDirectory("troupe-nginx");
+        return start(netnsPid, folder, ANSWERING.formatted(address, port, "x".repeat(BODY_CHARS)));
     }
 
     /** An nginx that forwards every request to {@code backendPort}, over persistent connections. */
-    public static Nginx passing(long netnsPid, String address, int backendPort, int port) throws IOException {
-        return start(netnsPid, PASSING.formatted(address, backendPort, port));
+    public static Nginx passing(
+            long netnsPid, String address, int backendPort, int httpPort, int httpsPort, Identity identity)
+            throws IOException {
+        Path folder = Files.createTempDirectory("troupe-nginx");
+        identity.write(folder.resolve("tls.crt"), folder.resolve("tls.key"));
+        return start(netnsPid, folder, PASSING.formatted(address, backendPort, httpPort, httpsPort));
     }
 
-    private static Nginx start(long netnsPid, String http) throws IOException {
-        Path folder = Files.createTempDirectory("troupe-nginx");
+    private static Nginx start(long netnsPid, Path folder, String http) throws IOException {
         Path file = Files.writeString(folder.resolve("conf"), CONFIGURATION.formatted(folder, http));
         Process process = new ProcessBuilder(List.of(
                         "nsenter",
