@@ -37,7 +37,7 @@ import org.xbill.DNS.Rcode;
 
 /**
  * Answers DNS queries on one address by UDP and TCP (RFC 1035, 7766). Each is resolved on its own virtual thread, because it
- * may wait or take long. Waking that thread costs more than most queries, so the receiver itself sends {@link PreparedAnswers}.
+ * may wait or take long. That costs as much as most queries do, so the receiver itself sends {@link PreparedAnswers}.
  */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
