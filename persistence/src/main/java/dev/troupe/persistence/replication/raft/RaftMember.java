@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -184,7 +185,8 @@ public final class RaftMember implements MemberLog {
                 .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
-        return succeeding(() -> server.submitClientRequestAsync(request));
+        // The server would pass the request to another thread, and block this one meanwhile.
+        return succeeding(() -> ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request));
     }
 
     @Override
