@@ -55,6 +55,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
@@ -216,6 +217,12 @@ public record ObjectLayer(
         return new ReplicaReads(objects, feed(), key -> persistence.group().isPresent() && !entities.isAtHand(key));
     }
 
+    /** Only for singletons, which run on the oldest node. A node that stops gives its shards away before it closes its API. */
+    private boolean isActive(ActorSystem<?> system) {
+        boolean stops = CoordinatedShutdown.get(system).getShutdownReason().isPresent();
+        return !stops && gathersShards(persistence);
+    }
+
     /** This node must be a member of the cluster. */
     ClusterSingletons startSingletons(ActorSystem<?> system, Config config, Pki pki) {
         // Only the charges of this node are known.
@@ -223,6 +230,7 @@ public record ObjectLayer(
                 () -> Cluster.get(system).state().members().size() <= 1
                         ? quotas.last()
                         : controllers.clock().instant();
+        String name = NodeConfig.from(config).name();
         var node = new SingletonTable.NodeParts(
                 pki,
                 access.cipher(),
@@ -231,6 +239,7 @@ public record ObjectLayer(
                 entities,
                 componentAuthorizer.context(new EvictionClient(objects, feed()), controllers.events()),
                 lastCharge,
+                () -> isActive(system) ? name : "",
                 ServiceProxyWiring.machineAccess(config),
                 persistence.history(),
                 metrics,

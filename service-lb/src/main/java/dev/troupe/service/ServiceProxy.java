@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +63,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private Set<String> underWay = Set.of();
     private Set<PeerMachine> unreachable = Set.of();
     private Map<String, IpAddress> machines = Map.of();
+    private Optional<IpAddress> preferredApi = Optional.empty();
     private Set<IpFamily> families = Set.of();
     private Place place;
     private boolean complete;
@@ -79,6 +81,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private record Unreachable(Set<PeerMachine> machines) implements Command {}
 
     private record OtherNodes(List<PeerMachine> machines) implements Command {}
+
+    private record ApiPreferred(Optional<IpAddress> address) implements Command {}
 
     private record Families(Set<IpFamily> families) implements Command {}
 
@@ -106,6 +110,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             EndpointDrainTracker rotation,
             Omissions omissions,
             Reachability reachability,
+            PreferredApi preferredApi,
             ChangeFeed feed,
             Executor blocking) {}
 
@@ -127,6 +132,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
         parts.reachability().followMachines(others -> self.tell(new OtherNodes(others)));
+        parts.preferredApi().follow(address -> self.tell(new ApiPreferred(address)));
         parts.packets().followFamilies(now -> self.tell(new Families(now)));
         place = new Place(parts.node(), "", List.of(), List.of());
         List<FeedFilter> watched = List.of(
@@ -155,6 +161,11 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 apply();
             }
             case OtherNodes(List<PeerMachine> others) -> use(others);
+            case ApiPreferred(Optional<IpAddress> address) -> {
+                preferredApi = address;
+                marked.add(PreferredApi.SERVICE);
+                apply();
+            }
             case Families(Set<IpFamily> now) -> {
                 families = now;
                 marked.addAll(services.keySet());
@@ -271,14 +282,10 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         busy = true;
         Map<String, Seen> seen = new HashMap<>();
         for (String service : marked) {
-            seen.put(
-                    service,
-                    new Seen(
-                            services.get(service),
-                            List.copyOf(slices.getOrDefault(service, Map.of()).values()),
-                            place,
-                            unreachable,
-                            machines));
+            List<JsonNode> itsSlices =
+                    List.copyOf(slices.getOrDefault(service, Map.of()).values());
+            Optional<IpAddress> preferred = service.equals(PreferredApi.SERVICE) ? preferredApi : Optional.empty();
+            seen.put(service, new Seen(services.get(service), itsSlices, place, unreachable, machines, preferred));
         }
         underWay = Set.copyOf(marked);
         marked.clear();
@@ -319,15 +326,21 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      * The current state of a Service.
      *
      * @param service null if it was deleted
+     * @param preferred the backend that gets all connections while it is ready
      */
     private record Seen(
             @Nullable JsonNode service,
             List<JsonNode> slices,
             Place place,
             Set<PeerMachine> unreachable,
-            Map<String, IpAddress> machines) {
+            Map<String, IpAddress> machines,
+            Optional<IpAddress> preferred) {
         List<ServicePort> ports(IpFamily family) {
-            return service == null ? List.of() : ServicePort.of(family, service, slices, place, unreachable);
+            List<ServicePort> ports =
+                    service == null ? List.of() : ServicePort.of(family, service, slices, place, unreachable);
+            return ports.stream()
+                    .map(port -> preferred.map(port::preferring).orElse(port))
+                    .toList();
         }
 
         String created() {

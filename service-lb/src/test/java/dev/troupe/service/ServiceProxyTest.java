@@ -67,6 +67,7 @@ class ServiceProxyTest {
                         new EndpointDrainTracker(),
                         new Omissions("here", cluster, events),
                         reachability,
+                        new PreferredApi(cluster, reachability, _ -> true),
                         cluster,
                         this::execute)),
                 "proxy");

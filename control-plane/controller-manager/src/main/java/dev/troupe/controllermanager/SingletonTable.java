@@ -85,6 +85,7 @@ public final class SingletonTable {
      *
      * @param evictions a context whose client asks the disruption budgets
      * @param lastCharge when a former ledger of quotas may have charged its last write
+     * @param activeNode this node's name while it gathers the shards and does not stop; otherwise empty
      */
     public record NodeParts(
             Pki pki,
@@ -94,6 +95,7 @@ public final class SingletonTable {
             ObjectSharding entities,
             Controller.Context evictions,
             Supplier<Instant> lastCharge,
+            Supplier<String> activeNode,
             MachineAccess machines,
             ClusterHistory history,
             CompletionStage<ResourceMetrics> metrics,
@@ -170,10 +172,7 @@ public final class SingletonTable {
         boolean ingress = NetworkSwitches.from(config).enabled(NetworkPart.INGRESS);
         boolean balancer = NetworkSwitches.from(config).enabled(NetworkPart.LOAD_BALANCER);
         return List.of(
-                row(
-                        "endpoints-controller",
-                        PLANS,
-                        context -> EndpointsController.create(config.getInt("troupe.api.port"), context)),
+                row("endpoints-controller", PLANS, this::endpoints),
                 row(
                         "service-ip-repair-controller",
                         SIMULATOR,
@@ -244,6 +243,11 @@ public final class SingletonTable {
 
     private NodeParts node() {
         return Objects.requireNonNull(node, "a copy of the cluster cannot run this controller");
+    }
+
+    private Behavior<?> endpoints(Controller.Context context) {
+        return EndpointsController.create(
+                config.getInt("troupe.api.port"), node == null ? null : node.activeNode(), context);
     }
 
     private Behavior<?> binder(Controller.Context context) {

@@ -15,11 +15,13 @@ import dev.troupe.service.FirewallExceptionKeeper;
 import dev.troupe.service.MachineAccessKeeper;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.NodePacketRules;
+import dev.troupe.service.PreferredApi;
 import dev.troupe.service.ServiceProxy;
 import dev.troupe.service.adapter.BridgeNetfilter;
 import dev.troupe.service.adapter.BridgedRuleset;
 import dev.troupe.service.adapter.ConntrackCommand;
 import dev.troupe.service.adapter.ConntrackSettings;
+import dev.troupe.service.adapter.EndpointProbe;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.adapter.RouteLocalnet;
 import dev.troupe.service.adapter.ServiceHealthServer;
@@ -149,6 +151,8 @@ public final class ServiceProxyWiring {
             overlay.families().forEach(family -> writeWithoutServices(family.family()));
             return;
         }
+        PreferredApi preferredApi = new PreferredApi(context.feed(), context.reachability(), EndpointProbe::accepts);
+        Recurring.start(context, PreferredApi.INTERVAL, "choose the API server for the pods of", preferredApi::check);
         ServiceProxy.Parts parts = new ServiceProxy.Parts(
                 context.node().name(),
                 packets,
@@ -157,6 +161,7 @@ public final class ServiceProxyWiring {
                 rotation,
                 context.omissions(),
                 context.reachability(),
+                preferredApi,
                 context.feed(),
                 context.blocking());
         context.system().systemActorOf(ServiceProxy.create(parts), "service-proxy", Props.empty());

@@ -62,7 +62,8 @@ public record EndpointProbe(ChangeFeed feed) implements Predicate<PeerMachine> {
                 .toList();
     }
 
-    private static boolean accepts(InetSocketAddress endpoint) {
+    /** Whether a TCP connection to this address succeeds. */
+    public static boolean accepts(InetSocketAddress endpoint) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(endpoint, TIMEOUT_MILLIS);
             return true;

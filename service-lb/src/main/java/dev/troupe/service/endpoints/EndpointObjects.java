@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.service.PreferredApi;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32;
@@ -187,6 +188,7 @@ final class EndpointObjects {
         ObjectMetaView is = ObjectMetaView.of(existing);
         ObjectMetaView should = ObjectMetaView.of(wanted);
         return is.labels().equals(should.labels())
-                && is.annotation(OVER_CAPACITY).equals(should.annotation(OVER_CAPACITY));
+                && is.annotation(OVER_CAPACITY).equals(should.annotation(OVER_CAPACITY))
+                && is.annotation(PreferredApi.ACTIVE_NODE).equals(should.annotation(PreferredApi.ACTIVE_NODE));
     }
 }

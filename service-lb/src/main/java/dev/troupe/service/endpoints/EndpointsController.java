@@ -19,6 +19,7 @@ import dev.troupe.protocol.network.BackendAddresses;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.service.PreferredApi;
 import dev.troupe.service.plan.ClusterIps;
 import dev.troupe.service.plan.Place;
 import java.time.Duration;
@@ -34,9 +35,11 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +69,7 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
     private final ObjectWriter endpoints;
     private final ObjectWriter slices;
     private final int apiPort;
+    private final @Nullable Supplier<String> activeNode;
     private final SelectedPods pods = new SelectedPods();
 
     /** The Services with a selector, and that of the API. */
@@ -92,16 +96,21 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
      * Runs once in a cluster.
      *
      * @param apiPort where control nodes serve the API
+     * @param activeNode the name of the control node that has the objects, or an empty one. Null in a copy of the cluster, which
+     *     keeps the stored name
      */
-    public static Behavior<ReconcileLoop.Message> create(int apiPort, Controller.Context parts) {
-        return Behaviors.setup(actor -> ReconcileLoop.create(parts, new EndpointsController(apiPort, parts)));
+    public static Behavior<ReconcileLoop.Message> create(
+            int apiPort, @Nullable Supplier<String> activeNode, Controller.Context parts) {
+        return Behaviors.setup(
+                actor -> ReconcileLoop.create(parts, new EndpointsController(apiPort, activeNode, parts)));
     }
 
-    private EndpointsController(int apiPort, Controller.Context parts) {
+    private EndpointsController(int apiPort, @Nullable Supplier<String> activeNode, Controller.Context parts) {
         this.parts = parts;
         this.endpoints = new ObjectWriter(parts, "endpoint-controller");
         this.slices = new ObjectWriter(parts, "endpointslice-controller");
         this.apiPort = apiPort;
+        this.activeNode = activeNode;
     }
 
     @Override
@@ -265,9 +274,23 @@ public final class EndpointsController implements Reconciler<ResourceKey> {
         }
         apiUnreachable = unreachable;
         List<ObjectNode> all = plan.changedSlices();
-        // Clients expect this slice under its fixed name.
-        Json.child(all.getFirst(), "metadata").put("name", API.name());
-        return write(endpointsKey(API), listed).thenCombine(replaceSlices(API, all), ReconcileResult::and);
+        ObjectNode metadata = Json.child(all.getFirst(), "metadata").put("name", PreferredApi.SLICE.name());
+        String active = activeNode == null ? storedActiveNode() : activeNode.get();
+        if (!active.isEmpty()) {
+            metadata.putObject("annotations").put(PreferredApi.ACTIVE_NODE, active);
+        }
+
+        // No object changes when the shards spread, or when their node begins to stop.
+        boolean hasChoice = activeNode != null && addresses.size() > 1;
+        ReconcileResult next = ReconcileResult.again(hasChoice ? PreferredApi.INTERVAL : null);
+        return write(endpointsKey(API), listed)
+                .thenCombine(replaceSlices(API, all), ReconcileResult::and)
+                .thenApply(next::and);
+    }
+
+    private String storedActiveNode() {
+        StoredObject slice = parts.feed().find(PreferredApi.SLICE).orElse(null);
+        return slice == null ? "" : ObjectMetaView.of(slice.view()).annotation(PreferredApi.ACTIVE_NODE);
     }
 
     private String zoneOf(String node) {

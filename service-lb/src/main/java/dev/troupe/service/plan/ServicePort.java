@@ -48,7 +48,7 @@ public record ServicePort(
      * @param port at that address
      * @param local whether it is on this node
      * @param ready false if it only serves while it terminates
-     * @param preferred whether its hints ask this node to use it, and not the others
+     * @param preferred whether this node is to use it and not the others, for example because of its hints
      * @param node the name of its node; empty if the endpoint has none
      */
     public record Backend(IpAddress address, int port, boolean local, boolean ready, boolean preferred, String node)
@@ -115,6 +115,16 @@ public record ServicePort(
         Outside rest =
                 new Outside(outside.nodePort(), outside.local(), addresses, outside.balancers(), outside.sources());
         return new ServicePort(service, protocol, clusterIp, port, internalLocal, rest, affinitySeconds, backends);
+    }
+
+    /** This port with all connections led to the backend at one address, if that is ready. */
+    public ServicePort preferring(IpAddress address) {
+        List<Backend> marked = new ArrayList<>();
+        for (Backend each : backends) {
+            boolean isPreferred = each.address().equals(address);
+            marked.add(new Backend(each.address(), each.port(), each.local(), each.ready(), isPreferred, each.node()));
+        }
+        return new ServicePort(service, protocol, clusterIp, port, internalLocal, outside, affinitySeconds, marked);
     }
 
     /** @throws IllegalArgumentException unless it is a protocol with ports, in lower case */

@@ -3,9 +3,11 @@ package dev.troupe.service.endpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,7 +15,10 @@ import dev.troupe.testkit.InMemoryCluster;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +39,13 @@ final class EndpointsControllerTest {
     }
 
     private void keep() {
+        keep(() -> "");
+    }
+
+    private void keep(@Nullable Supplier<String> activeNode) {
         testKit.spawn(EndpointsController.create(
                 6443,
+                activeNode,
                 new Controller.Context(
                         cluster,
                         cluster,
@@ -191,6 +201,58 @@ final class EndpointsControllerTest {
         keep();
 
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(apiAddresses()).containsExactly("192.0.2.1"));
+    }
+
+    @Test
+    void theSliceOfTheApiNamesTheActiveNodeAndListsAll() {
+        createApi();
+        AtomicReference<String> active = new AtomicReference<>("two");
+        keep(active::get);
+        awaitActiveNode("two");
+        assertThat(slices().getFirst().view().findValues("ready"))
+                .map(JsonNode::asBoolean)
+                .containsExactly(true, true);
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(apiAddresses()).containsExactly("192.0.2.1", "192.0.2.2"));
+
+        active.set("");
+
+        awaitActiveNode("");
+    }
+
+    @Test
+    void aCopyOfTheClusterKeepsTheActiveNode() {
+        createApi();
+        create("""
+                {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4", "endpoints": [],
+                 "metadata": {"namespace": "default", "name": "kubernetes", "annotations": {"troupe.dev/active-node": "two"}}}""");
+
+        keep(null);
+
+        await().atMost(TIMEOUT)
+                .until(() -> slices().getFirst().view().path("endpoints").size() == 2);
+        awaitActiveNode("two");
+    }
+
+    /** Creates its Service and two control nodes. */
+    private void createApi() {
+        create("""
+                {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "kubernetes"},
+                 "spec": {"type": "ClusterIP", "ports": [{"name": "https", "port": 443, "protocol": "TCP"}]}}""");
+        String node = """
+                {"apiVersion": "v1", "kind": "Node",
+                 "metadata": {"name": "%s", "labels": {"node-role.kubernetes.io/control-plane": ""}},
+                 "status": {"addresses": [{"type": "InternalIP", "address": "%s"}],
+                            "conditions": [{"type": "Ready", "status": "True"}]}}""";
+        create(node.formatted("one", "192.0.2.1"));
+        create(node.formatted("two", "192.0.2.2"));
+    }
+
+    private void awaitActiveNode(String name) {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(slices())
+                        .map(slice -> ObjectMetaView.of(slice.view()).annotation("troupe.dev/active-node"))
+                        .containsExactly(name));
     }
 
     private List<String> apiAddresses() {

@@ -1,0 +1,103 @@
+package dev.troupe.service;
+
+import dev.troupe.api.IpAddress;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.network.PeerMachine;
+import dev.troupe.protocol.object.StoredObject;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which API server this node's connections to the Service {@code kubernetes} prefer: that of the control node that has the
+ * objects, as long as it accepts connections from here (ADR 139).
+ *
+ * <p>A node never prefers its own API server. Its packet rules outlive its JVM, and would then lead all connections to a closed port.
+ */
+public final class PreferredApi {
+    /** The pause between two calls of {@link #check}. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The EndpointSlice of the Service, which clients expect under this name. */
+    public static final ResourceKey SLICE = new ResourceKey(Resources.ENDPOINT_SLICES, "default", "kubernetes");
+
+    /** The annotation of that slice which names the control node with the objects. It is missing while they are spread. */
+    public static final String ACTIVE_NODE = "troupe.dev/active-node";
+
+    /** The Service, as {@link ServiceProxy} names it. */
+    static final String SERVICE = "default/kubernetes";
+
+    /** The nodes of a large cluster probe less often, so that the API server gets about so many probes a second at most. */
+    private static final int PROBES_A_SECOND = 64;
+
+    private final ChangeFeed feed;
+    private final Reachability reachability;
+    private final Predicate<InetSocketAddress> accepts;
+    private Consumer<Optional<IpAddress>> listener = _ -> {};
+    private Optional<IpAddress> preferred = Optional.empty();
+
+    // Only for the caller of check.
+    private @Nullable InetSocketAddress probed;
+    private int checksUntilProbe;
+
+    /**
+     * @param reachability knows the other nodes
+     * @param accepts whether a TCP connection succeeds; blocks for a short time
+     */
+    public PreferredApi(ChangeFeed feed, Reachability reachability, Predicate<InetSocketAddress> accepts) {
+        this.feed = feed;
+        this.reachability = reachability;
+        this.accepts = accepts;
+    }
+
+    /** Tells the preferred address to one listener, at once and after each change. It replaces the one before. */
+    synchronized void follow(Consumer<Optional<IpAddress>> next) {
+        listener = next;
+        next.accept(preferred);
+    }
+
+    /** Reads which node is active, and probes its API server if that is due. Blocks; one caller at a time. */
+    public void check() {
+        StoredObject slice = feed.find(SLICE).orElse(null);
+        IpAddress active =
+                slice == null ? null : otherNode(ObjectMetaView.of(slice.view()).annotation(ACTIVE_NODE));
+        if (slice == null || active == null) {
+            probed = null;
+            publish(Optional.empty());
+            return;
+        }
+
+        int port = slice.view().at("/ports/0/port").asInt();
+        InetSocketAddress server = new InetSocketAddress(active.toInetAddress(), port);
+        checksUntilProbe--;
+        if (server.equals(probed) && checksUntilProbe > 0) {
+            return;
+        }
+        probed = server;
+        checksUntilProbe = Math.ceilDiv(reachability.machines().size(), PROBES_A_SECOND);
+        publish(accepts.test(server) ? Optional.of(active) : Optional.empty());
+    }
+
+    /** The address of a node; null for this node, and for one that it does not know. */
+    private @Nullable IpAddress otherNode(String name) {
+        for (PeerMachine machine : reachability.machines()) {
+            if (machine.node().equals(name)) {
+                return machine.address();
+            }
+        }
+        return null;
+    }
+
+    private synchronized void publish(Optional<IpAddress> address) {
+        if (!address.equals(preferred)) {
+            preferred = address;
+            listener.accept(address);
+        }
+    }
+}
