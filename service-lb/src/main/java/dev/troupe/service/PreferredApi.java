@@ -41,6 +41,7 @@ public final class PreferredApi {
     private final Predicate<InetSocketAddress> accepts;
     private Consumer<Optional<IpAddress>> listener = _ -> {};
     private Optional<IpAddress> preferred = Optional.empty();
+    private boolean withdrawn;
 
     // Only for the caller of check.
     private @Nullable InetSocketAddress probed;
@@ -60,6 +61,12 @@ public final class PreferredApi {
     synchronized void follow(Consumer<Optional<IpAddress>> next) {
         listener = next;
         next.accept(preferred);
+    }
+
+    /** Ends the preference for good. A node calls this when it stops, because nobody probes for its rules afterwards. */
+    public synchronized void withdraw() {
+        publish(Optional.empty());
+        withdrawn = true;
     }
 
     /** Reads which node is active, and probes its API server if that is due. Blocks; one caller at a time. */
@@ -95,7 +102,7 @@ public final class PreferredApi {
     }
 
     private synchronized void publish(Optional<IpAddress> address) {
-        if (!address.equals(preferred)) {
+        if (!withdrawn && !address.equals(preferred)) {
             preferred = address;
             listener.accept(address);
         }

@@ -147,6 +147,18 @@ class PreferredApiTest {
     }
 
     @Test
+    void aNodeThatStopsLeavesRulesForAllApiServers() {
+        createApi(2);
+        activate("node-2");
+        awaitApiServers("192.0.2.2");
+
+        preferredApi.withdraw();
+        activate("node-3");
+
+        awaitApiServers("192.0.2.1", "192.0.2.2", "192.0.2.3");
+    }
+
+    @Test
     void aNodeDoesNotPreferItsOwnApi() {
         createApi(2);
         activate("node-2");

@@ -1,6 +1,7 @@
 package dev.troupe.service.dns;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -24,8 +25,8 @@ final class PreparedAnswers {
 
     private final LongSupplier changes;
 
-    /** By the query without its ID. */
-    private final Map<ByteBuffer, Prepared> answers = new ConcurrentHashMap<>();
+    /** By the query without its ID. A map orders strings, so queries whose hashes collide do not slow it down. */
+    private final Map<String, Prepared> answers = new ConcurrentHashMap<>();
 
     private record Prepared(long version, ByteBuffer datagram) {}
 
@@ -70,7 +71,7 @@ final class PreparedAnswers {
                 && DnsAnswers.open(answer).isEmpty();
     }
 
-    private static ByteBuffer withoutId(byte[] query) {
-        return ByteBuffer.wrap(query, ID_BYTES, query.length - ID_BYTES);
+    private static String withoutId(byte[] query) {
+        return new String(query, ID_BYTES, query.length - ID_BYTES, StandardCharsets.ISO_8859_1);
     }
 }

@@ -38,6 +38,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,6 +156,11 @@ public final class ServiceProxyWiring {
         }
         PreferredApi preferredApi = new PreferredApi(context.feed(), context.reachability(), EndpointProbe::accepts);
         Recurring.start(context, PreferredApi.INTERVAL, "choose the API server for the pods of", preferredApi::check);
+        CoordinatedShutdown.get(context.system())
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "preferred-api", () -> {
+                    preferredApi.withdraw();
+                    return CompletableFuture.completedFuture(Done.done());
+                });
         ServiceProxy.Parts parts = new ServiceProxy.Parts(
                 context.node().name(),
                 packets,
