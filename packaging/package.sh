@@ -139,7 +139,7 @@ make_system_files() {
   make_manual "$usr/share/man/man1"
   gzip -9n "$usr"/share/man/man1/*.1
   mkdir -p "$usr/share/doc/troupe"
-  "$program/runtime/bin/java" -cp "$(echo "$program"/cli-*.jar)" dev.troupe.server.settings.SettingsPage >"$usr/share/doc/troupe/settings.md"
+  "$program/runtime/bin/java" -cp "$(echo "$program"/cli-*.jar)" dev.troupe.nodeprocess.settings.SettingsPage >"$usr/share/doc/troupe/settings.md"
   install -D -m 644 -t "$usr/share/troupe/monitoring" "$here"/monitoring/*
   chmod 644 "$usr"/share/{man/man1,bash-completion/completions}/*
 }

@@ -64,7 +64,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>dev.troupe.schema.generator.Main</argument>
+                <argument>dev.troupe.schemagenerator.Main</argument>
                 <argument>${project.basedir}/src/main/resources/kinds</argument>
                 <argument>${project.build.directory}/generated-resources</argument>
                 <argument>${project.build.directory}/generated-resources.inputs</argument>

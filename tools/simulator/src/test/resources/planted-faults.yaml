@@ -75,7 +75,7 @@
 
 - name: a device is given to two pods
   simulator: cluster
-  file: scheduler-actor/placement/src/main/java/dev/troupe/scheduler/plan/device/Grant.java
+  file: scheduler-actor/placement/src/main/java/dev/troupe/placement/device/Grant.java
   right: '!result.path("adminAccess")'
   wrong: 'result.path("adminAccess")'
   breaks: "a device has one holder"

@@ -10,4 +10,4 @@ creationRank: 150
 code:
   validation: dev.troupe.api.validation.core.ConfigMapValidation
   printer: dev.troupe.apiserver.table.SettingPrinters#configMap
-  strategy: dev.troupe.service.dns.ConfigMapStrategy
+  strategy: dev.troupe.dns.ConfigMapStrategy

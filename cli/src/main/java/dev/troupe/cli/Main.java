@@ -1,5 +1,13 @@
 package dev.troupe.cli;
 
+import dev.troupe.apicommands.ClientMain;
+import dev.troupe.apicommands.CommandRunner;
+import dev.troupe.apicommands.CommandTable;
+import dev.troupe.apicommands.CommandTable.Topic;
+import dev.troupe.apicommands.command.BackupCommand;
+import dev.troupe.apicommands.command.ChaosCommand;
+import dev.troupe.apicommands.command.ImageCommand;
+import dev.troupe.apicommands.command.UpgradeCommand;
 import dev.troupe.cli.aotcache.TrainClientCommand;
 import dev.troupe.cli.aotcache.TrainCommand;
 import dev.troupe.cli.aotcache.TrainRunCommand;
@@ -36,14 +44,6 @@ import dev.troupe.cli.command.TestHostCommand;
 import dev.troupe.cli.command.UpCommand;
 import dev.troupe.cli.command.UpgradeFinishCommand;
 import dev.troupe.cli.command.UpgradeSchemaCommand;
-import dev.troupe.client.ClientMain;
-import dev.troupe.client.CommandRunner;
-import dev.troupe.client.CommandTable;
-import dev.troupe.client.CommandTable.Topic;
-import dev.troupe.client.command.BackupCommand;
-import dev.troupe.client.command.ChaosCommand;
-import dev.troupe.client.command.ImageCommand;
-import dev.troupe.client.command.UpgradeCommand;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import picocli.CommandLine;

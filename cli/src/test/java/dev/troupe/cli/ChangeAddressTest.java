@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import dev.troupe.cluster.join.JoiningSettings;
-import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.server.settings.NodeFile;
+import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

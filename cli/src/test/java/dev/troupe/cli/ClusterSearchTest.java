@@ -3,7 +3,7 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.client.access.ClusterSearch;
+import dev.troupe.apicommands.access.ClusterSearch;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.Json;
-import dev.troupe.client.access.Administrator;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Administrator;
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.protocol.node.NodeKeys;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.view.NodeStatusView;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.nodeprocess.WorkerServer;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
-import dev.troupe.server.WorkerServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
-import dev.troupe.client.access.Administrator;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Administrator;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.nodeprocess.WorkerServer;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
-import dev.troupe.server.WorkerServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

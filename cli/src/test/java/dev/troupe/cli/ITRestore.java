@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.cli.backup.NewerBackups;
+import dev.troupe.nodeprocess.NodeServer;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.database.EmbeddedPostgres;
 import dev.troupe.persistence.replication.SurvivorRecovery.LastWrite;
-import dev.troupe.server.NodeServer;
-import dev.troupe.server.settings.NodeFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

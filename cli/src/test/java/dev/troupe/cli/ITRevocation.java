@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.Administrator;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Administrator;
+import dev.troupe.apicommands.access.Credentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

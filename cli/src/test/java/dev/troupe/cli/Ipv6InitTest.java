@@ -3,9 +3,9 @@ package dev.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.pki.Identity;
 import dev.troupe.pki.NodeIdentity;
-import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

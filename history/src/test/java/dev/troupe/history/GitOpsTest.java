@@ -11,7 +11,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
 import dev.troupe.customresource.CustomDefinition;
-import dev.troupe.undo.gitops.Manager;
+import dev.troupe.undoplanner.gitops.Manager;
 import java.net.http.HttpRequest;
 import java.time.InstantSource;
 import java.util.List;

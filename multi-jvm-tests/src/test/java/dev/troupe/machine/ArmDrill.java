@@ -4,7 +4,7 @@ import static dev.troupe.machine.VirtualCluster.eventually;
 import static dev.troupe.machine.VirtualCluster.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

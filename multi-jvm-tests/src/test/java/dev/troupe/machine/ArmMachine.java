@@ -2,9 +2,9 @@ package dev.troupe.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.consistency.machine.MachineSystem;
-import dev.troupe.consistency.machine.Machines;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.MachineSystem;
+import dev.troupe.consistencytests.machine.Machines;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;

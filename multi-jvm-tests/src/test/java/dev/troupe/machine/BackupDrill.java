@@ -3,8 +3,8 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.consistency.machine.Machines;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.Machines;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.multijvm.Runbook;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

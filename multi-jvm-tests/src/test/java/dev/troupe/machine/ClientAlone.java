@@ -3,7 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

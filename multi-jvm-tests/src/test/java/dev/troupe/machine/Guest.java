@@ -1,6 +1,6 @@
 package dev.troupe.machine;
 
-import dev.troupe.consistency.machine.MachineSystem;
+import dev.troupe.consistencytests.machine.MachineSystem;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.testkit.HostProgram;
 import dev.troupe.testkit.Qemu;

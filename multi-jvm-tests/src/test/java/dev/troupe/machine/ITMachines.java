@@ -3,9 +3,9 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.consistency.machine.MachineSystem;
-import dev.troupe.consistency.machine.Machines;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.MachineSystem;
+import dev.troupe.consistencytests.machine.Machines;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.node.adapter.HostPrograms;

@@ -5,7 +5,7 @@ import static dev.troupe.machine.VirtualCluster.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;

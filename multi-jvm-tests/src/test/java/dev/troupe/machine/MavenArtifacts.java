@@ -2,7 +2,7 @@ package dev.troupe.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.multijvm.junit.UserProject;
 import java.io.IOException;
 import java.nio.file.Files;

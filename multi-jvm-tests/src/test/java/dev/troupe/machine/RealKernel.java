@@ -1,8 +1,8 @@
 package dev.troupe.machine;
 
-import dev.troupe.consistency.machine.MachineSystem;
-import dev.troupe.consistency.machine.Machines;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.MachineSystem;
+import dev.troupe.consistencytests.machine.Machines;
+import dev.troupe.consistencytests.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.troupe.machine;
 
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.troupe.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.consistency.machine.Machines;
+import dev.troupe.consistencytests.machine.Machines;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.testkit.HostProgram;

@@ -3,7 +3,7 @@ package dev.troupe.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.apicommands.access.LocalNodeStatus;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

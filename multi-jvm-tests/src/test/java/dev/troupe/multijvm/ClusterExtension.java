@@ -1,6 +1,6 @@
 package dev.troupe.multijvm;
 
-import dev.troupe.consistency.fault.ChaosCluster;
+import dev.troupe.consistencytests.fault.ChaosCluster;
 import dev.troupe.junit.Cluster;
 import dev.troupe.junit.TroupeCluster;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.troupe.multijvm;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.access.LocalNodeStatus;
+import dev.troupe.apicommands.chaos.load.Connection;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.LocalNodeStatus;
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.consistency.fault.TestLogs;
+import dev.troupe.consistencytests.fault.TestLogs;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;

@@ -3,8 +3,8 @@ package dev.troupe.multijvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalNode;
-import dev.troupe.client.access.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.troupe.scheduler;
 
+import dev.troupe.placement.PodInfo;
+import dev.troupe.placement.SchedulingQueue;
 import dev.troupe.protocol.simulation.SimulatedClock;
-import dev.troupe.scheduler.plan.PodInfo;
-import dev.troupe.scheduler.plan.SchedulingQueue;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;

@@ -1,8 +1,8 @@
 package dev.troupe.scheduler;
 
-import static dev.troupe.scheduler.plan.device.DeviceObjects.pod;
-import static dev.troupe.scheduler.plan.device.DeviceObjects.request;
-import static dev.troupe.scheduler.plan.device.DeviceObjects.slice;
+import static dev.troupe.placement.device.DeviceObjects.pod;
+import static dev.troupe.placement.device.DeviceObjects.request;
+import static dev.troupe.placement.device.DeviceObjects.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,10 +12,10 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.placement.device.DeviceObjects;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.pod.PodResourceClaims;
-import dev.troupe.scheduler.plan.device.DeviceObjects;
 import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;

@@ -1,23 +1,23 @@
 package dev.troupe.cli.aotcache;
 
+import dev.troupe.apicommands.ClientMain;
 import dev.troupe.authentication.oidc.AuthenticationFile;
 import dev.troupe.cli.Main;
-import dev.troupe.client.ClientMain;
 import dev.troupe.customresource.CustomSchema;
 import dev.troupe.expression.KubernetesFunctions;
 import dev.troupe.history.undo.UndoRoute;
 import dev.troupe.history.why.WhyRoute;
 import dev.troupe.host.process.Installation;
+import dev.troupe.ingresscontrollers.gateway.GatewayController;
+import dev.troupe.ingresscontrollers.ingress.IngressStatusController;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.csi.PluginRegistry;
 import dev.troupe.node.device.DevicePlugins;
 import dev.troupe.node.dra.DynamicResources;
 import dev.troupe.node.podresources.PodResourcesSocket;
+import dev.troupe.plan.ClusterPlanner;
 import dev.troupe.proxy.ProxyMain;
 import dev.troupe.service.bgp.BgpSpeaker;
-import dev.troupe.service.gateway.GatewayController;
-import dev.troupe.service.ingress.IngressStatusController;
-import dev.troupe.simulation.ClusterPlanner;
 import dev.troupe.vxlan.encryption.TunnelKeeper;
 import dev.troupe.workload.autoscaling.AutoscalerController;
 import java.io.IOException;

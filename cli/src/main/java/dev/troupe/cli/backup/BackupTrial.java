@@ -2,8 +2,8 @@ package dev.troupe.cli.backup;
 
 import com.typesafe.config.ConfigFactory;
 import dev.troupe.api.Resources;
+import dev.troupe.apicommands.access.NodeDirectories;
 import dev.troupe.backup.VolumeBackup;
-import dev.troupe.client.access.NodeDirectories;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ScratchFolder;
 import dev.troupe.persistence.PersistenceSettings;

@@ -1,10 +1,10 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.chaos.Damage;
+import dev.troupe.apicommands.chaos.NodeDrain;
+import dev.troupe.apicommands.chaos.load.Connection;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.chaos.Damage;
-import dev.troupe.client.chaos.NodeDrain;
-import dev.troupe.client.chaos.load.Connection;
 import dev.troupe.host.file.LockFile;
 import dev.troupe.host.process.ProcessExit;
 import java.io.IOException;

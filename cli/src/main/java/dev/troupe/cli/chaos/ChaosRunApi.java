@@ -2,9 +2,9 @@ package dev.troupe.cli.chaos;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.chaos.RunPhase;
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.chaos.load.Connection.Reply;
+import dev.troupe.apicommands.chaos.RunPhase;
+import dev.troupe.apicommands.chaos.load.Connection;
+import dev.troupe.apicommands.chaos.load.Connection.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.troupe.cli.chaos;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.chaos.RunPhase;
+import dev.troupe.apicommands.chaos.RunPhase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

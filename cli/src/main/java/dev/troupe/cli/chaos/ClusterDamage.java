@@ -1,12 +1,12 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.chaos.Damage;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalDatabase;
 import dev.troupe.cli.local.LocalDisk;
 import dev.troupe.cli.local.LocalNode;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.chaos.Damage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.chaos.Damage;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.chaos.Damage;
 import java.util.function.Consumer;
 
 /** Breaks and repairs the hosts of a local cluster. Both methods throw unchecked exceptions with the cause. */

@@ -1,11 +1,11 @@
 package dev.troupe.cli.chaos;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.chaos.ChaosTarget;
+import dev.troupe.apicommands.chaos.Damage;
+import dev.troupe.apicommands.chaos.ScheduledFault;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.chaos.ChaosTarget;
-import dev.troupe.client.chaos.Damage;
-import dev.troupe.client.chaos.ScheduledFault;
 import dev.troupe.host.file.LockFile;
 import dev.troupe.node.chaos.PodDamage;
 import dev.troupe.protocol.node.NodeFault;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.chaos;
 
 import dev.troupe.api.Json;
-import dev.troupe.client.chaos.Damage;
+import dev.troupe.apicommands.chaos.Damage;
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

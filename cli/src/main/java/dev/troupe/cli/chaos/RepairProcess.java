@@ -1,6 +1,6 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Programs;
 import java.io.IOException;

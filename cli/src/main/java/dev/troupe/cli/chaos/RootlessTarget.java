@@ -2,16 +2,16 @@ package dev.troupe.cli.chaos;
 
 import static dev.troupe.cli.local.RootlessCluster.CONTROL_NODE;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.chaos.ChaosScenario;
+import dev.troupe.apicommands.chaos.ChaosTarget;
+import dev.troupe.apicommands.chaos.ClusterFacts;
+import dev.troupe.apicommands.chaos.ClusterUnderChaos;
+import dev.troupe.apicommands.chaos.Damage;
+import dev.troupe.apicommands.chaos.ScheduledFault;
+import dev.troupe.apicommands.chaos.url.Vantage;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.chaos.ChaosScenario;
-import dev.troupe.client.chaos.ChaosTarget;
-import dev.troupe.client.chaos.ClusterFacts;
-import dev.troupe.client.chaos.ClusterUnderChaos;
-import dev.troupe.client.chaos.Damage;
-import dev.troupe.client.chaos.ScheduledFault;
-import dev.troupe.client.chaos.url.Vantage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.troupe.cli.chaos;
 
-import dev.troupe.client.chaos.ChaosSession;
-import dev.troupe.client.chaos.FaultResult;
-import dev.troupe.client.chaos.load.Connection;
-import dev.troupe.client.chaos.load.Worker;
+import dev.troupe.apicommands.chaos.ChaosSession;
+import dev.troupe.apicommands.chaos.FaultResult;
+import dev.troupe.apicommands.chaos.load.Connection;
+import dev.troupe.apicommands.chaos.load.Worker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.chaos;
 
+import dev.troupe.apicommands.chaos.Damage;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.chaos.Damage;
 import dev.troupe.protocol.node.WorkerAction;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
 import com.typesafe.config.Config;
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupSettings;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.command.LayoutOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.backup.BackupKey;
 import dev.troupe.backup.BackupSettings;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.command.LayoutOptions;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,13 +1,13 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.history.HistoryQuery;
+import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.VolumeBackup;
 import dev.troupe.backup.VolumeRepository;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.BackupTrial;
-import dev.troupe.client.history.HistoryQuery;
-import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.TrialRestoration;
 import dev.troupe.protocol.history.PointInTime;

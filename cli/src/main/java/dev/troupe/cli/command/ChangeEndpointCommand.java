@@ -1,8 +1,8 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ServerAddress;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.cli.join.EndpointChange;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.command.LayoutOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

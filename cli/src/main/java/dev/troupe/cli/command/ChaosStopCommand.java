@@ -1,7 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.command.DirectoryOption;
 import dev.troupe.cli.chaos.ChaosRepair;
-import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.host.terminal.TerminalStream;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -1,8 +1,8 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.command.DirectoryOption;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.command.DirectoryOption;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.command.BackupCommand;
+import dev.troupe.apicommands.command.ClusterOptions;
+import dev.troupe.apicommands.history.HistoryQuery;
+import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.cli.fork.Fork;
 import dev.troupe.cli.fork.ForkSource;
 import dev.troupe.cli.fork.UnprivilegedFork;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.command.BackupCommand;
-import dev.troupe.client.command.ClusterOptions;
-import dev.troupe.client.history.HistoryQuery;
-import dev.troupe.client.history.SecretKeysFile;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.ThisUser;

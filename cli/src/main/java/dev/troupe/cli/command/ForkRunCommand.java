@@ -1,7 +1,7 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.cli.fork.UnprivilegedFork;
-import dev.troupe.client.history.HistoryQuery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

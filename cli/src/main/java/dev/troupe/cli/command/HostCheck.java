@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.preflight.Check;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.preflight.PreflightReport;
 import dev.troupe.cli.preflight.RuntimeChecks;
-import dev.troupe.client.access.ClusterDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

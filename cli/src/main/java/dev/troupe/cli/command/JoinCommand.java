@@ -2,11 +2,11 @@ package dev.troupe.cli.command;
 
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpRanges;
+import dev.troupe.apicommands.access.ServerAddress;
+import dev.troupe.apicommands.token.TimeToLive;
 import dev.troupe.cli.join.NodeJoiner;
 import dev.troupe.cli.join.NodeSettings;
 import dev.troupe.cli.preflight.RangeChecks;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.token.TimeToLive;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.JoinRequest;

@@ -1,15 +1,15 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.command.LayoutOptions;
+import dev.troupe.apicommands.manifest.Manifest;
+import dev.troupe.apicommands.manifest.ManifestFile;
 import dev.troupe.cli.kube.KubeSession;
 import dev.troupe.cli.kube.PodmanManifests;
 import dev.troupe.cli.kube.PublishedPort;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.manifest.Manifest;
-import dev.troupe.client.manifest.ManifestFile;
 import dev.troupe.host.terminal.TerminalStream;
 import dev.troupe.pki.KubeconfigContext;
 import java.io.IOException;

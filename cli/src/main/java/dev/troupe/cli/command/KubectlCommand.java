@@ -1,7 +1,7 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.history.PastProgram;
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.history.PastProgram;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.Json;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.upgrade.UpgradeFacts;
+import dev.troupe.apicommands.upgrade.UpgradeReader;
+import dev.troupe.apicommands.upgrade.UpgradeTarget;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.upgrade.UpgradeFacts;
-import dev.troupe.client.upgrade.UpgradeReader;
-import dev.troupe.client.upgrade.UpgradeTarget;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.StoredSchema;
 import dev.troupe.protocol.journal.SchemaState;
-import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.command.DirectoryOption;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNode;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.protocol.node.WorkerAction;
 import java.util.Locale;
 import java.util.concurrent.Callable;

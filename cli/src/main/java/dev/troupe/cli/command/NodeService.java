@@ -1,7 +1,7 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.command.LayoutOptions;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;

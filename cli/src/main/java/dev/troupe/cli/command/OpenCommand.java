@@ -1,11 +1,11 @@
 package dev.troupe.cli.command;
 
 import dev.troupe.api.Failures;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.command.UiCommand;
-import dev.troupe.client.history.PastProgram;
-import dev.troupe.client.recording.RecordingText;
-import dev.troupe.client.ui.PageProxy;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.command.UiCommand;
+import dev.troupe.apicommands.history.PastProgram;
+import dev.troupe.apicommands.recording.RecordingText;
+import dev.troupe.apicommands.ui.PageProxy;
 import dev.troupe.history.recording.Recording;
 import dev.troupe.history.recording.RecordingFile;
 import dev.troupe.history.recording.RecordingServer;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
 import dev.troupe.api.codec.YamlDocuments;
-import dev.troupe.client.CommandRunner;
+import dev.troupe.apicommands.CommandRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

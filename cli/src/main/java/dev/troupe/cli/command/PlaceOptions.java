@@ -1,14 +1,14 @@
 package dev.troupe.cli.command;
 
 import com.typesafe.config.Config;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.command.DirectoryOption;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.BackupKey;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.backup.store.BackupPlace;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.server.settings.NodeFile;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package dev.troupe.cli.command;
 
 import com.typesafe.config.Config;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.backup.BackupSettings;
 import dev.troupe.cli.backup.NewerBackups;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalRecovery;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.command.LayoutOptions;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.SurvivorRecovery;
-import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

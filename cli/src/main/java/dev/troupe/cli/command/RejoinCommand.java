@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ServerAddress;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.cli.join.Rejoining;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.preflight.PreflightReport;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.command.LayoutOptions;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.command.LayoutOptions;
 import dev.troupe.cli.join.Reset;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.command.LayoutOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

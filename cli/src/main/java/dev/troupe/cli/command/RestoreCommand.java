@@ -1,5 +1,10 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.command.DirectoryOption;
+import dev.troupe.apicommands.command.LayoutOptions;
+import dev.troupe.apicommands.history.HistoryQuery;
+import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
@@ -7,15 +12,10 @@ import dev.troupe.cli.backup.NodeRestoration;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalRestoration;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.command.DirectoryOption;
-import dev.troupe.client.command.LayoutOptions;
-import dev.troupe.client.history.HistoryQuery;
-import dev.troupe.client.history.SecretKeysFile;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.moment.Moment;
-import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

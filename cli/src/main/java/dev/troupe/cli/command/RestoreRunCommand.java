@@ -1,11 +1,11 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.CommandRunner;
+import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.cli.backup.NodeRestoration;
-import dev.troupe.client.CommandRunner;
-import dev.troupe.client.history.SecretKeysFile;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
-import dev.troupe.server.settings.NodeFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

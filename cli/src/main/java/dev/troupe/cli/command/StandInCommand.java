@@ -1,13 +1,13 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.CommandRunner;
+import dev.troupe.apicommands.CommandRunner;
+import dev.troupe.dns.ClusterDns;
+import dev.troupe.dns.DnsServer;
+import dev.troupe.dns.DnsSettings;
+import dev.troupe.dns.StandInProcess;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.service.adapter.TakenPorts;
-import dev.troupe.service.dns.ClusterDns;
-import dev.troupe.service.dns.DnsServer;
-import dev.troupe.service.dns.DnsSettings;
-import dev.troupe.service.dns.StandInProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.troupe.cli.command;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.command.DirectoryOption;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.command.DirectoryOption;
 import dev.troupe.cluster.bootstrap.NetworkPart;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.Installation;

@@ -1,8 +1,8 @@
 package dev.troupe.cli.command;
 
-import dev.troupe.client.command.UpgradeCommand;
-import dev.troupe.client.upgrade.UpgradePreview;
-import dev.troupe.client.upgrade.UpgradeTarget;
+import dev.troupe.apicommands.command.UpgradeCommand;
+import dev.troupe.apicommands.upgrade.UpgradePreview;
+import dev.troupe.apicommands.upgrade.UpgradeTarget;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.troupe.cli.fork;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.network.Relay;

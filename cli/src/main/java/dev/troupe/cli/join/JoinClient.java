@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.ServerAddress;
+import dev.troupe.apicommands.access.ServerAddress;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.Egress;
 import dev.troupe.pki.PublicKeyHash;

@@ -1,8 +1,8 @@
 package dev.troupe.cli.join;
 
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.access.ServerAddress;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.CaFiles;

@@ -1,10 +1,12 @@
 package dev.troupe.cli.join;
 
 import com.typesafe.config.Config;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.access.ServerAddress;
 import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.node.remote.ControlNodeAddresses;
+import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.nodeprocess.settings.SettingsFile;
 import dev.troupe.persistence.replication.FormerJournal;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.pki.AuthorityFile;
@@ -18,8 +20,6 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.pki.WorkerIdentity;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.server.settings.NodeConfig;
-import dev.troupe.server.settings.SettingsFile;
 import dev.troupe.vxlan.OverlaySettings.VtepChoice;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,11 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.client.access.NodeDirectories;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.dns.StandInProcess;
 import dev.troupe.host.file.CrictlConfig;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.KubeletLink;
+import dev.troupe.ingresscontrollers.proxy.ProxyProcess;
 import dev.troupe.node.ShutdownSocket;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
@@ -13,13 +15,11 @@ import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.node.log.LogMountPoints;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.pod.SystemdSlices;
+import dev.troupe.nodeprocess.network.HostNetwork;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.server.network.HostNetwork;
-import dev.troupe.server.settings.NodeFile;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.bgp.adapter.BirdProcess;
-import dev.troupe.service.dns.StandInProcess;
-import dev.troupe.service.proxy.ProxyProcess;
 import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;

@@ -2,7 +2,7 @@ package dev.troupe.cli.kube;
 
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package dev.troupe.cli.kube;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

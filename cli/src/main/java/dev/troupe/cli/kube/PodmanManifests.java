@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.validation.common.Names;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.protocol.join.JoinRequest;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.troupe.cli.local;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

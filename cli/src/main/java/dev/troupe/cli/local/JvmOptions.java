@@ -2,7 +2,7 @@ package dev.troupe.cli.local;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.troupe.host.process.Installation;
-import dev.troupe.server.jvm.VitalThreads;
+import dev.troupe.nodeprocess.jvm.VitalThreads;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.Authority;
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.LocalNodeStatus;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.node.adapter.ControlGroups;
 import java.io.IOException;

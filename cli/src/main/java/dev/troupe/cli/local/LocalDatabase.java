@@ -1,8 +1,8 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.persistence.database.DataDirectory;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;

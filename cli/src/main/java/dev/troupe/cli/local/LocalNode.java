@@ -2,8 +2,8 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;

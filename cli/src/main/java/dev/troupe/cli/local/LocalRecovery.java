@@ -1,7 +1,7 @@
 package dev.troupe.cli.local;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
 
 /** Recovers a local cluster from one control node. */
 public final class LocalRecovery {

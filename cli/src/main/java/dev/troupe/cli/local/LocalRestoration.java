@@ -1,8 +1,8 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Programs;
 import dev.troupe.protocol.history.PointInTime;

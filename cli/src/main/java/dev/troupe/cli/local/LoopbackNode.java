@@ -1,7 +1,7 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Authority;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.ClusterState.NodeState;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.dns.StandInProcess;
+import dev.troupe.ingresscontrollers.proxy.ProxyProcess;
 import dev.troupe.node.adapter.ContainerdImages;
 import dev.troupe.node.adapter.ContainerdProcess;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.CriRuntime;
 import dev.troupe.node.log.LogMountPoints;
+import dev.troupe.nodeprocess.network.EncryptionWiring;
 import dev.troupe.persistence.database.EmbeddedPostgres;
-import dev.troupe.server.network.EncryptionWiring;
 import dev.troupe.service.bgp.adapter.BirdProcess;
-import dev.troupe.service.dns.StandInProcess;
-import dev.troupe.service.proxy.ProxyProcess;
 import dev.troupe.storage.adapter.LinuxStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.host.process.ElasticDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;

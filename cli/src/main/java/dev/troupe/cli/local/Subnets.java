@@ -2,7 +2,7 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpNetwork;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.host.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

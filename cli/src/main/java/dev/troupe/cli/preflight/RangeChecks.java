@@ -7,7 +7,7 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.cli.preflight.Check.Severity;
 import dev.troupe.controllermanager.ServiceNetworkConfig;
-import dev.troupe.server.network.OtherNetworks;
+import dev.troupe.nodeprocess.network.OtherNetworks;
 import dev.troupe.vxlan.adapter.MachineNetwork;
 import dev.troupe.vxlan.plan.OccupiedRanges.Overlap;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.testhost;
 
 import dev.troupe.api.codec.TextFile;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.troupe.cli.testhost;
 
 import dev.troupe.api.Failures;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.chaos.ChaosRepair;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.RootlessCluster;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.LockFile;
 import dev.troupe.host.process.ThisUser;

@@ -3,7 +3,7 @@ package dev.troupe.cli.testhost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.troupe.cli.testhost;
 
 import dev.troupe.api.Failures;
-import dev.troupe.client.chaos.ExitDelay;
+import dev.troupe.apicommands.chaos.ExitDelay;
 import dev.troupe.host.file.LockFile;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;

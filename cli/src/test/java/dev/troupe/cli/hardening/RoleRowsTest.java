@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.pki.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.ServerAddress;
+import dev.troupe.apicommands.access.ServerAddress;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.PublicKeyHash;

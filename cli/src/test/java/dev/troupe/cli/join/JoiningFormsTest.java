@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.troupe.client.access.NodeDirectories;
-import dev.troupe.client.access.ServerAddress;
-import dev.troupe.client.token.JoinCommandLine;
-import dev.troupe.client.token.TimeToLive;
+import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.apicommands.access.ServerAddress;
+import dev.troupe.apicommands.token.JoinCommandLine;
+import dev.troupe.apicommands.token.TimeToLive;
 import dev.troupe.pki.BootstrapToken;
 import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.NodeCredentials;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.manifest.Manifest;
+import dev.troupe.apicommands.manifest.Manifest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

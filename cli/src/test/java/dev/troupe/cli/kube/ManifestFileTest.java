@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.troupe.client.manifest.Manifest;
-import dev.troupe.client.manifest.ManifestFile;
+import dev.troupe.apicommands.manifest.Manifest;
+import dev.troupe.apicommands.manifest.ManifestFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

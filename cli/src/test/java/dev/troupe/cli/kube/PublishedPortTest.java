@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.api.Json;
-import dev.troupe.client.manifest.Manifest;
-import dev.troupe.client.manifest.ManifestFile;
+import dev.troupe.apicommands.manifest.Manifest;
+import dev.troupe.apicommands.manifest.ManifestFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.troupe.cli.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.host.process.ProcessExit;
 import java.io.IOException;
 import java.nio.file.Files;

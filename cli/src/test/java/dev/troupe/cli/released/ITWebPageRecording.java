@@ -2,8 +2,8 @@ package dev.troupe.cli.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.ui.PageProxy;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.ui.PageProxy;
 import dev.troupe.history.recording.RecordingFile;
 import dev.troupe.history.recording.RecordingServer;
 import dev.troupe.testkit.Browser;

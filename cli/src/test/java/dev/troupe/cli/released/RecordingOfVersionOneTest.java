@@ -3,9 +3,9 @@ package dev.troupe.cli.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.cli.Terminal;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.history.HistoryClient;
 import dev.troupe.history.recording.RecordingFile;
 import dev.troupe.history.recording.RecordingServer;
 import java.io.IOException;

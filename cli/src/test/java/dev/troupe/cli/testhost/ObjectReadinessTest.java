@@ -2,8 +2,8 @@ package dev.troupe.cli.testhost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.client.manifest.Manifest;
-import dev.troupe.client.manifest.ManifestFile;
+import dev.troupe.apicommands.manifest.Manifest;
+import dev.troupe.apicommands.manifest.ManifestFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;

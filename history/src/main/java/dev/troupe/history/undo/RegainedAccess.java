@@ -9,8 +9,8 @@ import dev.troupe.pki.RevocationList;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.TroupeState;
 import dev.troupe.rbac.PolicyRule;
-import dev.troupe.undo.plan.Action;
-import dev.troupe.undo.plan.Step;
+import dev.troupe.undoplanner.plan.Action;
+import dev.troupe.undoplanner.plan.Step;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -12,7 +12,7 @@ import dev.troupe.authorization.HistoryPaths;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
-import dev.troupe.undo.plan.Step;
+import dev.troupe.undoplanner.plan.Step;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.undo.plan.DeclaredDifferences;
-import dev.troupe.undo.plan.Note;
-import dev.troupe.undo.plan.Step;
-import dev.troupe.undo.plan.UndoPlan;
-import dev.troupe.undo.plan.UndoSelection;
+import dev.troupe.undoplanner.plan.DeclaredDifferences;
+import dev.troupe.undoplanner.plan.Note;
+import dev.troupe.undoplanner.plan.Step;
+import dev.troupe.undoplanner.plan.UndoPlan;
+import dev.troupe.undoplanner.plan.UndoSelection;
 import java.util.Locale;
 import java.util.Map;
 

@@ -3,8 +3,8 @@ package dev.troupe.multijvm.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.kubectl.KubectlProgram;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;

@@ -3,7 +3,7 @@ package dev.troupe.multijvm.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.SharedCluster;
@@ -73,7 +73,7 @@ class ITJournalFollower {
     @Test
     void thePageShowsPartsOfTheProgram() throws IOException {
         String source = withoutIndentation(Files.readString(
-                Path.of("../tools/jvm-clients/src/main/java/dev/troupe/clients/JournalFollower.java")));
+                Path.of("../tools/jvm-clients/src/main/java/dev/troupe/jvmclients/JournalFollower.java")));
 
         assertThat(Pattern.compile("(?s)```(?:java|hocon)\n(.*?)\n```")
                         .matcher(Files.readString(Path.of("../docs/reference/follow-the-journal.md")))

@@ -3,8 +3,8 @@ package dev.troupe.multijvm.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalCluster;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.SharedCluster;

@@ -99,7 +99,7 @@ final class JvmClients {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
                 classPath(program),
-                "dev.troupe.clients." + program));
+                "dev.troupe.jvmclients." + program));
     }
 
     /** Only the official client brings BouncyCastle. With it, others might read keys that their users' programs cannot. */

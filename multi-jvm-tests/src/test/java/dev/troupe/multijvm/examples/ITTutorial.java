@@ -2,7 +2,7 @@ package dev.troupe.multijvm.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.consistency.fault.TestLogs;
+import dev.troupe.consistencytests.fault.TestLogs;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.ClusterUnderTest;

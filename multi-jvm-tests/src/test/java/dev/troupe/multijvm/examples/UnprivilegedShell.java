@@ -1,6 +1,6 @@
 package dev.troupe.multijvm.examples;
 
-import dev.troupe.consistency.fault.TestLogs;
+import dev.troupe.consistencytests.fault.TestLogs;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;

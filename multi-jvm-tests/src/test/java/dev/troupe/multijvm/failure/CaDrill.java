@@ -3,7 +3,7 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;

@@ -3,9 +3,9 @@ package dev.troupe.multijvm.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.consistency.ChaosReport;
-import dev.troupe.consistency.ChaosRun;
-import dev.troupe.consistency.fault.ChaosCluster;
+import dev.troupe.consistencytests.ChaosReport;
+import dev.troupe.consistencytests.ChaosRun;
+import dev.troupe.consistencytests.fault.ChaosCluster;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterExtension;
 import dev.troupe.multijvm.OwnCluster;

@@ -3,16 +3,16 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LocalDatabase;
-import dev.troupe.client.access.ClusterDirectory;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.multijvm.ServedCertificate;
 import dev.troupe.multijvm.SeveralNodes;
+import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Identity;
-import dev.troupe.server.settings.NodeFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.troupe.multijvm.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.consistency.fault.ChaosCluster;
+import dev.troupe.consistencytests.fault.ChaosCluster;
 import dev.troupe.multijvm.OwnCluster;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;

@@ -3,8 +3,8 @@ package dev.troupe.multijvm.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.consistency.fault.TestLogs;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.consistencytests.fault.TestLogs;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.ClusterUnderTest;

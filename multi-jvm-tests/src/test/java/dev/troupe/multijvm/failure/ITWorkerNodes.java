@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.junit.TroupeCluster;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterExtension;

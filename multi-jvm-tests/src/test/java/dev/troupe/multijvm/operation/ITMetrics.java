@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.Credentials;
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.Kubectl;

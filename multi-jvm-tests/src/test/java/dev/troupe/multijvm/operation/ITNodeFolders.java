@@ -2,7 +2,7 @@ package dev.troupe.multijvm.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.SharedCluster;
 import dev.troupe.multijvm.Workspace;

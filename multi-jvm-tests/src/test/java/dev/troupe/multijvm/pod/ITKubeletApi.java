@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
-import dev.troupe.client.access.ClusterDirectory;
+import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.SharedCluster;
 import dev.troupe.multijvm.Workspace;

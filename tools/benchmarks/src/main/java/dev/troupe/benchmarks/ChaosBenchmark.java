@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks;
 
-import dev.troupe.consistency.ChaosReport;
-import dev.troupe.consistency.ChaosRun;
+import dev.troupe.consistencytests.ChaosReport;
+import dev.troupe.consistencytests.ChaosRun;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.Callable;

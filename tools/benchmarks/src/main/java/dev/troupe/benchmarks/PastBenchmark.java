@@ -2,12 +2,12 @@ package dev.troupe.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.cluster.BenchCluster;
 import dev.troupe.benchmarks.cluster.GeneratedHistory;
 import dev.troupe.benchmarks.measure.Latencies;
 import dev.troupe.benchmarks.measure.Load;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Programs;
 import dev.troupe.kubectl.KubectlProgram;

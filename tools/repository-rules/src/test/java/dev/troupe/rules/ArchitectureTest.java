@@ -108,7 +108,7 @@ class ArchitectureTest {
                 .doesNotContain("<parent>")
                 .containsOnlyOnce("<groupId>dev.troupe</groupId>");
         assertThat(List.of(
-                        "dev/troupe/clients/ClientTour.class",
+                        "dev/troupe/jvmclients/ClientTour.class",
                         "io/fabric8/kubernetes/client/KubernetesClient.class",
                         "io/kubernetes/client/Exec.class",
                         "org/apache/pekko/management/cluster/bootstrap/ClusterBootstrap.class"))
@@ -120,7 +120,8 @@ class ArchitectureTest {
     void decisionsKnowNoActors() {
         noClasses()
                 .that()
-                .resideInAnyPackage("dev.troupe..plan..", "dev.troupe.engine..", "dev.troupe.proxy..")
+                .resideInAnyPackage(
+                        "dev.troupe.*..plan..", "dev.troupe.placement..", "dev.troupe.engine..", "dev.troupe.proxy..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.pekko..")
@@ -132,7 +133,7 @@ class ArchitectureTest {
     void theClientReachesNoActors() {
         noClasses()
                 .that()
-                .resideInAPackage("dev.troupe.client..")
+                .resideInAPackage("dev.troupe.apicommands..")
                 .should()
                 .transitivelyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -153,7 +154,7 @@ class ArchitectureTest {
         io.vertx.*[.](impl|internal)[.].*,                         httpproxy.VertxInternals.*
         io.netty.*([.]internal[.].*|Unsafe),                       httpproxy.NettyInternals
         org.apache.ratis.(server.impl.*|.*LogProtoUtils),          .*RatisInternals
-        org.apache.pekko.*([.]internal[.].*|Cell|ForkJoinTask),    server.jvm.*
+        org.apache.pekko.*([.]internal[.].*|Cell|ForkJoinTask),    nodeprocess.jvm.*
         (?!io.vertx|io.netty|org.apache.pekko).*[.]internal[.].*,  nobody
         """)
     void nativeCallsAndInternalsHaveOnePlace(String used, String users) {

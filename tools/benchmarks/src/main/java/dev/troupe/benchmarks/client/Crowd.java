@@ -1,6 +1,6 @@
 package dev.troupe.benchmarks.client;
 
-import dev.troupe.client.access.LocalNodeStatus;
+import dev.troupe.apicommands.access.LocalNodeStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -1,14 +1,14 @@
 package dev.troupe.benchmarks.cluster;
 
 import dev.troupe.api.Authority;
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.access.JournalStatus;
+import dev.troupe.apicommands.access.LocalNodeStatus;
 import dev.troupe.benchmarks.client.ApiClient;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalNetwork;
-import dev.troupe.client.access.ClusterDirectory;
-import dev.troupe.client.access.Credentials;
-import dev.troupe.client.access.JournalStatus;
-import dev.troupe.client.access.LocalNodeStatus;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.operations;
 
-import dev.troupe.consistency.machine.MachineLimits;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.MachineLimits;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.operations;
 
 import dev.troupe.benchmarks.measure.Waiting;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.TestMachine;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.troupe.benchmarks.operations;
 
-import dev.troupe.consistency.machine.Machines;
-import dev.troupe.consistency.machine.TestMachine;
+import dev.troupe.consistencytests.machine.Machines;
+import dev.troupe.consistencytests.machine.TestMachine;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;

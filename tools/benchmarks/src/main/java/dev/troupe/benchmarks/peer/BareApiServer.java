@@ -1,9 +1,9 @@
 package dev.troupe.benchmarks.peer;
 
+import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.benchmarks.measure.Waiting;
 import dev.troupe.cli.local.LoopbackNode;
-import dev.troupe.client.access.Credentials;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.process.Programs;
 import dev.troupe.pki.Kubeconfig;

@@ -2,14 +2,14 @@ package dev.troupe.simulator.cluster;
 
 import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.plan.copy.CopyControlPlane;
+import dev.troupe.plan.copy.CopyParts;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.resource.quota.QuotaCharges;
 import dev.troupe.resource.quota.QuotaClient;
-import dev.troupe.simulation.copy.CopyControlPlane;
-import dev.troupe.simulation.copy.CopyParts;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 

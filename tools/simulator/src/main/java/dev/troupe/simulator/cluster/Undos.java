@@ -7,12 +7,12 @@ import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.undo.plan.DeclaredDifferences;
-import dev.troupe.undo.plan.Recreation;
-import dev.troupe.undo.plan.Step;
-import dev.troupe.undo.plan.Timeline;
-import dev.troupe.undo.plan.UndoPlanner;
-import dev.troupe.undo.plan.UndoSelection;
+import dev.troupe.undoplanner.plan.DeclaredDifferences;
+import dev.troupe.undoplanner.plan.Recreation;
+import dev.troupe.undoplanner.plan.Step;
+import dev.troupe.undoplanner.plan.Timeline;
+import dev.troupe.undoplanner.plan.UndoPlanner;
+import dev.troupe.undoplanner.plan.UndoSelection;
 import java.util.ArrayList;
 import java.util.List;
 

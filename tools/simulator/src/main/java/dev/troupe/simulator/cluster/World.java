@@ -1,8 +1,8 @@
 package dev.troupe.simulator.cluster;
 
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.plan.copy.SimulatedActors;
 import dev.troupe.protocol.simulation.SimulatedClock;
-import dev.troupe.simulation.copy.SimulatedActors;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.Run;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package dev.troupe.simulator.members;
 
 import static dev.troupe.simulator.members.Agenda.MILLI;
 
-import dev.troupe.consistency.history.Linearizability;
-import dev.troupe.consistency.history.Operation;
-import dev.troupe.consistency.history.Operation.Call;
-import dev.troupe.consistency.history.Operation.Outcome;
-import dev.troupe.consistency.history.RegisterRevisions;
+import dev.troupe.consistencytests.history.Linearizability;
+import dev.troupe.consistencytests.history.Operation;
+import dev.troupe.consistencytests.history.Operation.Call;
+import dev.troupe.consistencytests.history.Operation.Outcome;
+import dev.troupe.consistencytests.history.RegisterRevisions;
 import dev.troupe.simulator.BrokenInvariant;
 import dev.troupe.simulator.members.Entities.Request;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package dev.troupe.simulator.members;
 import static dev.troupe.simulator.members.Agenda.MILLI;
 import static dev.troupe.simulator.members.Agenda.SECOND;
 
-import dev.troupe.consistency.fault.FaultKind;
+import dev.troupe.consistencytests.fault.FaultKind;
 import dev.troupe.persistence.replication.MemberFiles.MemberIdentity;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.LogCommand;

@@ -7,7 +7,7 @@ import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberDowning;
-import dev.troupe.consistency.fault.FaultKind;
+import dev.troupe.consistencytests.fault.FaultKind;
 import dev.troupe.persistence.journal.JournalException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,0 +1,5 @@
+/** The commands' clients for a cluster's API. */
+@NullMarked
+package dev.troupe.apicommands.access;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.troupe.apicommands.advice;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.codec.ManifestDocument;
+import dev.troupe.api.limits.LimitDefaults;
+import dev.troupe.protocol.object.StoredObject;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The advice for one workload, as a YAML document: a strategic merge patch, after comments that give the reasons. */
+public final class Advice {
+    private static final Set<String> REFUSALS = Set.of("refused", "pods-refused", "no-node");
+
+    private final List<String> comments = new ArrayList<>();
+
+    /** Sends a request to {@code /troupe/plan}. */
+    public interface Trial {
+        JsonNode plan(ObjectNode request) throws IOException, InterruptedException;
+    }
+
+    private Advice() {}
+
+    /** @param usage the workload's week, from {@code /troupe/usage} with {@link #query} */
+    public static List<String> lines(
+            StoredObject workload, JsonNode usage, PresentPods pods, List<StoredObject> limitRanges, Trial trial)
+            throws InterruptedException {
+        Advice advice = new Advice();
+        List<String> path = workload.kind().equals("CronJob")
+                ? List.of("spec", "jobTemplate", "spec", "template", "spec")
+                : List.of("spec", "template", "spec");
+        JsonNode pod = workload.tree().at('/' + String.join("/", path));
+        limitRanges.forEach(
+                range -> LimitDefaults.apply(range.view(), Json.object().set("spec", pod)));
+        ResourceKey key = workload.key();
+        advice.comments.add(workload.kind() + ' ' + key.namespace() + '/' + key.name());
+        usage.path("missing")
+                .forEach(node -> advice.comments.add("Node " + Json.text(node, "node")
+                        + " is missing, so nothing is lowered: " + Json.text(node, "reason")));
+        List<String> changes = new ArrayList<>();
+        for (String list : List.of("initContainers", "containers")) {
+            List<String> entries = pod.path(list)
+                    .valueStream()
+                    .flatMap(each ->
+                            new ContainerAdvice(each, usage, pods, limitRanges, advice.comments).entry().stream())
+                    .toList();
+            if (!entries.isEmpty()) {
+                changes.add(list + ':');
+                changes.addAll(entries);
+            }
+        }
+        // With these, the API refuses the patch for another object.
+        List<String> identity = List.of(
+                "apiVersion: " + workload.apiVersion(),
+                "kind: " + workload.kind(),
+                "metadata: {name: \"" + key.name() + "\"}");
+        List<String> patch = new ArrayList<>(identity);
+        for (int depth = 0; depth < path.size(); depth++) {
+            patch.add("  ".repeat(depth) + path.get(depth) + ':');
+        }
+        changes.forEach(line -> patch.add("  ".repeat(path.size()) + line));
+        byte[] yaml = String.join("\n", patch).getBytes(StandardCharsets.UTF_8);
+        boolean advised = !changes.isEmpty() && !advice.isRefused(workload, yaml, trial);
+        if (!advised) {
+            advice.comments.add(changes.isEmpty() ? "No change is advised." : "The patch would fail, and is left out.");
+        }
+        List<String> lines = new ArrayList<>();
+        advice.comments.forEach(comment -> lines.add("# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ")));
+        lines.addAll(advised ? patch : identity);
+        return lines;
+    }
+
+    /** Rolls the patch out in a copy of the cluster, and adds comments on the result. */
+    private boolean isRefused(StoredObject workload, byte[] patch, Trial trial) throws InterruptedException {
+        ObjectNode manifest = ManifestDocument.parse("patch", patch).getFirst().object();
+        Stream.of("paused", "suspend")
+                .filter(workload.view().path("spec")::has)
+                .forEach(field -> Json.child(manifest, "spec").put(field, false));
+        // A manager that owns no field removes none, so that the apply acts as a patch.
+        ObjectNode request = Json.object().put("fieldManager", "troupe-advise");
+        request.put("namespace", workload.key().namespace()).putArray("objects").add(manifest);
+        JsonNode report;
+        try {
+            report = trial.plan(request);
+        } catch (IOException e) {
+            comments.add("The patch was not tried, so its pods may be refused or find no node: " + Failures.text(e));
+            return false;
+        }
+        for (JsonNode finding : report.findParents("type")) {
+            comments.add("A trial of the patch reports " + Json.text(finding, "type") + " for "
+                    + finding.path("name").asText("a hidden object") + ": " + Json.text(finding, "message"));
+        }
+        boolean refused = report.findValuesAsText("type").stream().anyMatch(REFUSALS::contains);
+        if (!refused && report.path("workloads").isEmpty() && !workload.kind().equals("CronJob")) {
+            comments.add("The patch was not tried on a pod, because the workload would start none now.");
+        }
+        return refused;
+    }
+
+    /**
+     * The parameters of the request for the usage of a workload or a pod.
+     *
+     * @param withJvms servers of older versions refuse the metrics of JVMs
+     */
+    public static Map<String, String> query(ResourceKey key, String since, boolean withJvms) {
+        String metrics = Observed.METRICS + (withJvms ? ',' + ObservedJvm.METRICS : "");
+        String object = key.resource() + '/' + key.name();
+        return Map.of("namespace", key.namespace(), "object", object, "since", since, "metrics", metrics);
+    }
+}

@@ -1,0 +1,212 @@
+package dev.troupe.apicommands.advice;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.quantity.Quantity;
+import dev.troupe.apicommands.access.Columns;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.usage.DeathCause;
+import dev.troupe.protocol.usage.JavaOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The advice for one container of a workload. */
+final class ContainerAdvice {
+    private static final LongFunction<Quantity> CORES = Quantity::ofMillis;
+    private static final LongFunction<Quantity> BYTES = Quantity::ofBytes;
+
+    private final JsonNode container;
+    private final String name;
+    private final List<StoredObject> limitRanges;
+    private final List<String> comments;
+    private final boolean complete;
+    private final Sizing cpu;
+    private final Sizing memory;
+    private final ObservedJvm jvm;
+    private final Observed used;
+    private final Set<DeathCause> causes;
+
+    /** The fields of its patch besides the resources. */
+    private final ObjectNode edits = Json.object();
+
+    /** @param comments gets the reasons */
+    ContainerAdvice(
+            JsonNode container,
+            JsonNode usage,
+            PresentPods pods,
+            List<StoredObject> limitRanges,
+            List<String> comments) {
+        this.container = container;
+        this.name = Json.text(container, "name");
+        this.limitRanges = limitRanges;
+        this.comments = comments;
+        this.complete = usage.path("missing").isEmpty();
+        this.cpu = sizing("cpu", Quantity::milliValue);
+        this.memory = sizing("memory", Quantity::value);
+        List<UsageLine> own = pods.usage(container);
+        this.jvm = ObservedJvm.of(own, container, memory.limit());
+        this.used = Observed.of(jvm.relevant(UsageLine.of(usage, name), own), cpu.limit());
+        this.causes = pods.causes(container);
+    }
+
+    /** Adds the comments, and returns the container's entry in the patch; none if nothing changes. */
+    List<String> entry() {
+        Optional<HeapRemedy> remedy = HeapRemedy.of(jvm, memory.limit(), causes);
+        boolean isMeasured = used.memoryBytes() > 0 || used.oomKills() > 0;
+        comments.add("Container " + name
+                + (isMeasured
+                        ? " was measured for " + extent(used.measured())
+                        : " was not measured in the last 7 days."));
+        if (!isMeasured && remedy.isEmpty() && causes.isEmpty()) {
+            return List.of();
+        }
+        Sizing newCpu = bounded(advisedCpu(), "cpu", Quantity::milliValue, 1);
+        Sizing wanted =
+                remedy.map(each -> memory.withLimit(each.limit())).orElseGet(() -> memory.forMemory(used, complete));
+        Sizing newMemory = bounded(wanted, "memory", Quantity::value, Sizing.MIB);
+        table(newCpu, newMemory);
+        remedy.ifPresent(each -> changeHeap(each.within(newMemory.limit(), jvm)));
+        explainOtherCauses();
+        List<String> entry = new ArrayList<>();
+        for (String part : List.of("requests", "limits")) {
+            String values = Stream.concat(
+                            changed(part, "cpu", cpu, newCpu, CORES), changed(part, "memory", memory, newMemory, BYTES))
+                    .collect(Collectors.joining(", "));
+            if (!values.isEmpty()) {
+                entry.add("    " + part + ": {" + values + '}');
+            }
+        }
+        if (!entry.isEmpty()) {
+            entry.addFirst("  resources:");
+        }
+        edits.forEachEntry((field, value) -> entry.add("  " + field + ": " + value));
+        if (!entry.isEmpty()) {
+            entry.addFirst("- name: \"" + name + '"');
+        }
+        return entry;
+    }
+
+    /** A JVM that collects all the time is throttled too, and needs no more CPU once its heap is large enough. */
+    private boolean wasTooSlow() {
+        return causes.contains(DeathCause.THROTTLED) && !causes.contains(DeathCause.HEAP_FULL);
+    }
+
+    private Sizing advisedCpu() {
+        return wasTooSlow() ? cpu.withLimit(2 * cpu.limit()) : cpu.forCpu(used, complete);
+    }
+
+    private void changeHeap(HeapRemedy remedy) {
+        comments.add("  " + remedy.reason());
+        boolean staysAsItIs = remedy.heap() == 0 || (remedy.heap() == jvm.heap() && jvm.option() > 0);
+        if (!staysAsItIs) {
+            ObjectNode heap = ContainerEdits.heap(container, jvm.option(), remedy.heap());
+            edits.setAll(heap);
+            comments.add(
+                    heap.isEmpty()
+                            ? "  Set -Xmx to " + HeapRemedy.size(remedy.heap()) + " yourself, because "
+                                    + JavaOptions.OVERRIDES + " is not in the template."
+                            : "  The patch sets the heap to " + HeapRemedy.size(remedy.heap()) + '.');
+        }
+    }
+
+    private void explainOtherCauses() {
+        if (wasTooSlow()) {
+            Optional<ObjectNode> probe = ContainerEdits.startupProbe(container);
+            probe.ifPresent(each -> edits.set("startupProbe", each));
+            comments.add("  A probe has killed it while it was throttled, so the CPU limit is doubled"
+                    + (probe.isPresent() ? ", and a startup probe gives it five minutes." : "."));
+        } else if (causes.contains(DeathCause.LONG_PAUSES)) {
+            comments.add(
+                    "  A probe has killed it during long pauses of the garbage collector. The readings do not show whether another"
+                            + " collector or a longer timeout would help.");
+        }
+        if (causes.contains(DeathCause.DEADLOCK)) {
+            comments.add("  Its JVM had a deadlock, which no setting mends. troupe why shows the threads.");
+        }
+        if (causes.contains(DeathCause.OUTSIDE_HEAP)) {
+            comments.add(
+                    "  Its JVM ran out of memory outside of the heap. It is not known how much it needs there, and no limit"
+                            + " helps against a leak.");
+        }
+    }
+
+    private void table(Sizing newCpu, Sizing newMemory) {
+        String throttled = used.throttled() == 0 ? "" : ", throttled " + Math.round(used.throttled() * 100) + '%';
+        String killed = used.oomKills() == 0 ? "" : ", OOM kills: " + used.oomKills();
+        String peak = used.memoryBytes() == 0 ? "no reading" : HeapRemedy.size(used.memoryBytes()) + " (peak)";
+        Columns.lines(List.of(
+                        new String[] {"", "REQUEST", "LIMIT", "USED"},
+                        row("cpu", cpu, newCpu, CORES, used.millicores() + "m (95th percentile)" + throttled),
+                        row("memory", memory, newMemory, BYTES, peak + killed)))
+                .forEach(line -> comments.add("  " + line));
+    }
+
+    private Sizing bounded(Sizing wanted, String resource, ToLongFunction<Quantity> amount, long unit) {
+        Sizing sizing = wanted;
+        for (StoredObject range : limitRanges) {
+            for (JsonNode item : range.view().at("/spec/limits")) {
+                Function<String, Quantity> bound =
+                        name -> Quantity.parse(item.path(name).path(resource).asText("0"));
+                double ratio = bound.apply("maxLimitRequestRatio").milliValue() / 1000.0;
+                if (Json.text(item, "type").equals("Container")) {
+                    long min = amount.applyAsLong(bound.apply("min"));
+                    sizing = sizing.within(min, amount.applyAsLong(bound.apply("max")), ratio, unit);
+                }
+            }
+        }
+        if (!sizing.equals(wanted)) {
+            comments.add("  A LimitRange does not allow the " + resource + " that the usage calls for.");
+        }
+        return sizing;
+    }
+
+    private Sizing sizing(String resource, ToLongFunction<Quantity> unit) {
+        ToLongFunction<String> read = part -> unit.applyAsLong(Quantity.parse(
+                container.path("resources").path(part).path(resource).asText("0")));
+        return Sizing.of(read.applyAsLong("requests"), read.applyAsLong("limits"));
+    }
+
+    private static String extent(Duration measured) {
+        String time = measured.toHours() < 2 ? measured.toMinutes() + " min" : measured.toHours() + " hours";
+        if (measured.compareTo(Sizing.ENOUGH_TO_SET) < 0) {
+            return time + ". With less than an hour, only a lack of memory or a kill leads to advice.";
+        }
+        return time
+                + (measured.compareTo(Sizing.ENOUGH_TO_LOWER) < 0
+                        ? ". With less than 3 days, nothing is lowered."
+                        : ".");
+    }
+
+    private static String[] row(
+            String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit, String used) {
+        return new String[] {
+            resource,
+            cell(present.request(), advised.request(), unit),
+            cell(present.limit(), advised.limit(), unit),
+            used
+        };
+    }
+
+    private static String cell(long present, long advised, LongFunction<Quantity> unit) {
+        return (present == 0 ? "none" : unit.apply(present).toString())
+                + (advised == present ? "" : " -> " + unit.apply(advised));
+    }
+
+    /** A new limit comes with its request, because it would replace a request that is only a default. */
+    private static Stream<String> changed(
+            String part, String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit) {
+        boolean limit = part.equals("limits");
+        boolean same = limit ? advised.limit() == present.limit() : advised.equals(present);
+        Quantity value = unit.apply(limit ? advised.limit() : advised.request());
+        return same ? Stream.empty() : Stream.of(resource + ": \"" + value + '"');
+    }
+}

@@ -1,0 +1,106 @@
+package dev.troupe.apicommands.advice;
+
+import dev.troupe.protocol.usage.DeathCause;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The heap and the memory limit with which a JVM lives, in bytes (docs/workloads/java.md#advice).
+ *
+ * @param heap 0 if the JVM goes on choosing it
+ * @param limit 0 for none
+ * @param reason sentences for the user
+ */
+record HeapRemedy(long heap, long limit, String reason) {
+    private static final long UNIT = 8 * Sizing.MIB;
+    private static final long SMALLEST_HEAP = 16 * Sizing.MIB;
+
+    /** A collector works well with so many times the objects that survive. */
+    private static final int ROOM_FOR_GARBAGE = 2;
+
+    /** Empty if neither the heap nor its fit is the trouble. */
+    static Optional<HeapRemedy> of(ObservedJvm jvm, long limit, Set<DeathCause> causes) {
+        if (causes.contains(DeathCause.HEAP_FULL)) {
+            return Optional.of(forFullHeap(jvm, limit));
+        }
+        boolean wasKilled = causes.contains(DeathCause.HEAP_TOO_LARGE) || causes.contains(DeathCause.LIMIT_NOT_SEEN);
+        boolean willBeKilled = jvm.isRead() && jvm.fit().cannotFit(jvm.heap(), limit);
+        boolean hasMargin = jvm.heap() > 0 && jvm.fit().limitFor(jvm.heap()) <= limit;
+        return limit > 0 && (wasKilled || willBeKilled) && !hasMargin
+                ? Optional.of(forLargeHeap(jvm, limit))
+                : Optional.empty();
+    }
+
+    private static HeapRemedy forFullHeap(ObservedJvm jvm, long limit) {
+        String doubt =
+                " It is not known how much the program needs. If the larger heap fills too, look for a leak with troupe jvm heap.";
+        if (jvm.heap() == 0) {
+            return new HeapRemedy(
+                    0,
+                    2 * limit,
+                    "The heap was full, and its size is not known."
+                            + (limit == 0 ? " Set a larger -Xmx." : " Without -Xmx it doubles with the limit.")
+                            + doubt);
+        }
+        long heap = roundUp(2 * jvm.heap());
+        return new HeapRemedy(
+                heap,
+                limit == 0 ? 0 : limitFor(jvm, heap, limit),
+                "The heap of " + size(jvm.heap()) + " was full, so it is doubled." + doubt);
+    }
+
+    private static HeapRemedy forLargeHeap(ObservedJvm jvm, long limit) {
+        long fitting = Math.max(SMALLEST_HEAP, roundDown(jvm.fit().heapFor(limit)));
+        long needed = roundUp(ROOM_FOR_GARBAGE * jvm.survived());
+        String trouble =
+                (jvm.heap() == 0 ? "The heap" : "The heap of " + size(jvm.heap())) + " is too large for the limit. ";
+        String survivors = "Up to " + size(jvm.survived()) + " have survived garbage collections, so ";
+        if (jvm.survived() > 0 && needed <= fitting && fitting < jvm.heap()) {
+            return new HeapRemedy(
+                    fitting, limitFor(jvm, fitting, limit), trouble + survivors + "a smaller heap suffices.");
+        }
+        boolean isChosenByUser = jvm.option() > 0 || (jvm.heap() > 0 && jvm.heap() <= limit);
+        if (!isChosenByUser) {
+            long heap = Math.max(fitting, ROOM_FOR_GARBAGE * needed);
+            return new HeapRemedy(
+                    heap,
+                    limitFor(jvm, heap, limit),
+                    trouble
+                            + "The JVM has not seen its limit, so -Xmx is set. It is not known whether the program needs more than this.");
+        }
+        String evidence = jvm.survived() > 0
+                ? survivors + "the limit is raised to fit the heap."
+                : "No reading shows how much of it the program needs, so the limit is raised to fit all of it. If it needs little, -Xmx"
+                        + fitting / Sizing.MIB + "m fits the present limit.";
+        return new HeapRemedy(jvm.heap(), limitFor(jvm, jvm.heap(), limit), trouble + evidence);
+    }
+
+    /** The same remedy under a lower limit, which a LimitRange demands. A heap that was to grow does not shrink. */
+    HeapRemedy within(long allowedLimit, ObservedJvm jvm) {
+        if (allowedLimit >= limit) {
+            return this;
+        }
+        long fitting = Math.max(
+                heap > jvm.heap() ? jvm.heap() : SMALLEST_HEAP,
+                roundDown(jvm.fit().heapFor(allowedLimit)));
+        return new HeapRemedy(
+                Math.min(heap, fitting), allowedLimit, reason + " But the LimitRange leaves no room for all of that.");
+    }
+
+    private static long limitFor(ObservedJvm jvm, long heap, long present) {
+        long needed = jvm.fit().limitFor(heap);
+        return needed <= present ? present : roundUp(needed);
+    }
+
+    private static long roundUp(long bytes) {
+        return Math.ceilDiv(bytes, UNIT) * UNIT;
+    }
+
+    private static long roundDown(long bytes) {
+        return Math.floorDiv(bytes, UNIT) * UNIT;
+    }
+
+    static String size(long bytes) {
+        return Math.ceilDiv(bytes, Sizing.MIB) + "Mi";
+    }
+}

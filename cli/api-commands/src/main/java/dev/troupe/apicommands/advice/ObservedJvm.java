@@ -1,0 +1,82 @@
+package dev.troupe.apicommands.advice;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.protocol.usage.HeapFit;
+import dev.troupe.protocol.usage.JavaOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+
+/**
+ * What is known of the JVM that a container runs now. Sizes are bytes, and 0 if they are unknown.
+ *
+ * @param isRead whether a node has read it. Otherwise only its spec is known, and it may be no JVM at all
+ * @param heap the size to which its heap may grow
+ * @param option the value of {@code -Xmx}
+ * @param survived the most that has survived garbage collections, which is at least what the program has used
+ */
+record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFit fit) {
+    static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace";
+
+    /** With fewer readings, a JVM that has not come near its limit may only have been starting. */
+    private static final int ENOUGH_SECONDS = 20;
+
+    /** @param own the series of the pods that run the container as its spec has it now */
+    static ObservedJvm of(List<UsageLine> own, JsonNode container, long limit) {
+        Function<String, DoubleStream> values = metric -> own.stream()
+                .filter(line -> line.metric().equals(metric))
+                .flatMap(line -> line.points().values().stream())
+                .mapToDouble(Double::doubleValue);
+        ToLongFunction<String> peak =
+                metric -> (long) values.apply(metric).max().orElse(0);
+        if (peak.applyAsLong("heapMax") == 0) {
+            long inSpec = JavaOptions.inSpec(container).heapBytes();
+            return new ObservedJvm(false, inSpec, inSpec, 0, new HeapFit(0, 0));
+        }
+        long memory = peak.applyAsLong("memory");
+        long committed = peak.applyAsLong("heapCommitted");
+        boolean isTelling = values.apply("seconds").sum() >= ENOUGH_SECONDS || memory >= limit / 2;
+        return new ObservedJvm(
+                true,
+                peak.applyAsLong("heapMax"),
+                peak.applyAsLong("heapOption"),
+                isTelling ? peak.applyAsLong("heapSurvived") : 0,
+                new HeapFit(peak.applyAsLong("metaspace"), committed == 0 ? 0 : Math.max(0, memory - committed)));
+    }
+
+    /**
+     * The week of a workload without the memory and the kills under another heap, which must not raise the limit once the heap is smaller.
+     * A step of the week may mix a pod with an earlier one of its name, so the present pods count by their own series.
+     */
+    List<UsageLine> relevant(List<UsageLine> week, List<UsageLine> own) {
+        if (heap == 0) {
+            return week;
+        }
+        Map<String, Map<Long, Double>> heaps = week.stream()
+                .filter(line -> line.metric().equals("heapMax"))
+                .collect(Collectors.toMap(UsageLine::pod, UsageLine::points));
+        Set<String> present = own.stream().map(UsageLine::pod).collect(Collectors.toSet());
+        List<UsageLine> lines = new ArrayList<>();
+        for (UsageLine line : week) {
+            Map<Long, Double> ofPod = heaps.getOrDefault(line.pod(), Map.of());
+            LongPredicate hadThisHeap = time -> ofPod.getOrDefault(time, 0.0) == heap;
+            lines.add(
+                    switch (line.metric()) {
+                        case "memory" -> line.only(time -> !ofPod.containsKey(time) || hadThisHeap.test(time));
+                        case "oomKills", "oomLimit" ->
+                            line.only(time -> !present.contains(line.pod()) && hadThisHeap.test(time));
+                        default -> line;
+                    });
+        }
+        own.stream()
+                .filter(line -> Set.of("memory", "oomKills", "oomLimit").contains(line.metric()))
+                .forEach(lines::add);
+        return lines;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.troupe.apicommands.advice;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.view.ContainerStatusView;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.usage.DeathCause;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The pods of a workload, and why their containers have died.
+ *
+ * @param readings asks {@code /troupe/usage} about a pod, since its creation
+ * @param why asks {@code /troupe/why} about a pod
+ */
+public record PresentPods(
+        List<StoredObject> pods, Function<StoredObject, JsonNode> readings, Function<StoredObject, JsonNode> why) {
+    public static final PresentPods NONE = new PresentPods(List.of(), _ -> Json.object(), _ -> Json.object());
+
+    private static final int MAX_ASKED = 3;
+
+    /** The fields of a container that advice changes, or that make it another program. */
+    private static final List<String> FIELDS =
+            List.of("/command", "/args", "/resources/limits", "/livenessProbe", "/startupProbe");
+
+    /** The series of a container in the pods that run it as the template has it now. What happened to others is no reason for advice. */
+    List<UsageLine> usage(JsonNode template) {
+        List<UsageLine> lines = new ArrayList<>();
+        for (StoredObject pod : like(template).toList()) {
+            // An earlier step may have readings of another pod of this name.
+            long created = pod.metadata().creationTimestamp().getEpochSecond();
+            UsageLine.of(readings.apply(pod), Json.text(template, "name"))
+                    .forEach(line -> lines.add(line.only(time -> time >= created)));
+        }
+        return lines;
+    }
+
+    /** Why such containers have died the last time. */
+    Set<DeathCause> causes(JsonNode template) {
+        String name = Json.text(template, "name");
+        return like(template)
+                .filter(pod -> hasDied(pod, name))
+                .flatMap(pod -> why.apply(pod).path("diagnoses").valueStream())
+                .filter(diagnosis -> Json.text(diagnosis, "container").equals(name))
+                .flatMap(diagnosis -> DeathCause.parse(Json.text(diagnosis, "cause")).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasDied(StoredObject pod, String container) {
+        ContainerStatusView status = pod.asPod().status().containerStatus(container);
+        return status.restartCount() > 0 || status.exitCode() != 0;
+    }
+
+    /** A few of them, first those in which the container has died. */
+    private Stream<StoredObject> like(JsonNode template) {
+        return pods.stream()
+                .filter(pod -> !pod.metadata().isTerminating())
+                .filter(pod -> Stream.of("initContainers", "containers")
+                        .flatMap(list -> pod.view().path("spec").path(list).valueStream())
+                        .anyMatch(container -> isLike(container, template)))
+                .sorted(Comparator.comparing(pod -> !hasDied(pod, Json.text(template, "name"))))
+                .limit(MAX_ASKED);
+    }
+
+    /** Admission may have added variables, or changed the registry of the image. */
+    private static boolean isLike(JsonNode container, JsonNode template) {
+        List<JsonNode> variables = container.path("env").valueStream().toList();
+        return container.path("name").equals(template.path("name"))
+                && Json.text(container, "image").endsWith(Json.text(template, "image"))
+                && FIELDS.stream().allMatch(field -> container.at(field).equals(template.at(field)))
+                && template.path("env").valueStream().allMatch(variables::contains);
+    }
+}

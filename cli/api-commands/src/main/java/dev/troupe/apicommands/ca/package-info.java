@@ -1,0 +1,5 @@
+/** {@code troupe ca rotate}. */
+@NullMarked
+package dev.troupe.apicommands.ca;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package dev.troupe.apicommands.chaos;
+
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.access.JournalStatus;
+import dev.troupe.apicommands.access.NodeConditions;
+import dev.troupe.apicommands.chaos.load.Connection;
+import dev.troupe.protocol.chaos.ChaosEvents;
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.object.UserInfo;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A running cluster, as the scenario and the clients see it.
+ *
+ * @param servers the URLs of the API; in a local cluster, one for each control node
+ * @param administrator uses the API at the address in the kubeconfig
+ */
+public record ClusterUnderChaos(
+        List<String> nodes, List<String> controlNodes, List<URI> servers, Credentials administrator) {
+    private static final String NAMESPACES = "/api/v1/namespaces";
+
+    /** Credentials whose writes the history attributes to chaos, and not to a person. */
+    public static Credentials asChaos(Credentials administrator) {
+        Credentials.Options own = administrator.options();
+        List<Map.Entry<String, String>> headers = List.of(
+                Map.entry("Impersonate-User", ChaosEvents.AUTHOR.user()),
+                Map.entry("Impersonate-Group", UserInfo.MASTERS));
+        return new Credentials(
+                administrator.server(),
+                administrator.authority(),
+                administrator.tls(),
+                administrator.token(),
+                new Credentials.Options(own.serverName(), own.unverified(), own.proxy(), headers));
+    }
+
+    /** A connection that uses another control node when one fails. */
+    public Connection connect() {
+        return new Connection(administrator, servers(), 0);
+    }
+
+    /** A connection to the address that clients use. */
+    Connection connectAsClient() {
+        return new Connection(administrator, List.of(administrator.server()), 0);
+    }
+
+    /** A connection for each server. */
+    List<Connection> connectToEach() {
+        return servers.stream()
+                .map(server -> new Connection(administrator, List.of(server), 0))
+                .toList();
+    }
+
+    /**
+     * The control node that orders all writes. It also has the shards and the API's address.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    String activeControlNode() {
+        if (controlNodes.size() == 1) {
+            return controlNodes.getFirst();
+        }
+        return JournalStatus.of(administrator, servers)
+                .flatMap(JournalMembers::leader)
+                .orElseThrow(() -> new IllegalStateException(
+                        "no control node leads the journal: they share a database, or have no majority"));
+    }
+
+    /** The nodes that are not Ready; all of them if no server answers. */
+    Set<String> down() {
+        NodeConditions conditions = NodeConditions.of(administrator, servers());
+        Set<String> down = new HashSet<>(nodes());
+        down.removeIf(node -> conditions.of(node).equals(NodeConditions.READY));
+        return down;
+    }
+
+    /** Reads what a scenario is compared with. {@link ClusterFacts} explains the arguments. */
+    public ClusterFacts facts(
+            ChaosScenario scenario,
+            boolean hasDatabaseHost,
+            boolean canDelay,
+            boolean hasContainers,
+            Optional<String> diskSharedWith)
+            throws InterruptedException {
+        try (Connection connection = connect()) {
+            Set<String> namespaces = new HashSet<>();
+            connection
+                    .read(NAMESPACES)
+                    .path("items")
+                    .forEach(item -> namespaces.add(item.at("/metadata/name").asText()));
+            Map<FaultTarget.Pods, Integer> pods = new HashMap<>();
+            for (ScheduledFault fault : scenario.possibleFaults()) {
+                if (fault.target() instanceof FaultTarget.Pods target
+                        && target.command().isEmpty()) {
+                    pods.put(
+                            target,
+                            PodSelection.replaceable(connection.read(target.path()))
+                                    .size());
+                }
+            }
+            return new ClusterFacts(
+                    nodes(),
+                    controlNodes,
+                    down(),
+                    hasDatabaseHost,
+                    canDelay,
+                    hasContainers,
+                    diskSharedWith,
+                    namespaces,
+                    pods);
+        }
+    }
+}

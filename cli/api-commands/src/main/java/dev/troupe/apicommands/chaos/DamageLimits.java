@@ -1,0 +1,61 @@
+package dev.troupe.apicommands.chaos;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How much may be broken at the same time.
+ *
+ * @param nodes the most nodes
+ * @param pods the most pods
+ * @param controlNodes all of the cluster; more than half of them are never broken
+ * @param isForced whether even these may be broken
+ */
+record DamageLimits(int nodes, int pods, List<String> controlNodes, boolean isForced) {
+    /** How to exceed what is never exceeded otherwise. */
+    static final String FORCE = "--force allows it, or force: true in a ChaosRun";
+
+    DamageLimits {
+        controlNodes = List.copyOf(controlNodes);
+    }
+
+    /**
+     * The limit that would be exceeded.
+     *
+     * @param faults that are there together
+     * @param down nodes that do not work for another reason
+     */
+    Optional<String> exceeded(Collection<ScheduledFault> faults, Set<String> down) {
+        boolean isDiskFull = faults.stream().anyMatch(fault -> fault.action() == FaultAction.FILL_DISK);
+        long ofHosts = faults.stream()
+                .filter(fault -> fault.action().damage().isPresent())
+                .count();
+        if (isDiskFull && ofHosts > 1) {
+            return Optional.of("no node and no database can be repaired while the disk is full");
+        }
+        Set<String> broken = new HashSet<>(down);
+        Set<String> drained = new HashSet<>(); // which still serve the API
+        for (ScheduledFault fault : faults) {
+            if (!fault.node().isEmpty()) {
+                (fault.action() == FaultAction.DRAIN_NODE ? drained : broken).add(fault.node());
+            }
+        }
+        int brokenPods = faults.stream().mapToInt(ScheduledFault::podCount).sum();
+        long control = controlNodes.stream().filter(broken::contains).count();
+        if (control * 2 > controlNodes.size() && !isForced) {
+            return Optional.of(control + " of " + controlNodes.size()
+                    + " control nodes would be broken at the same time, which is the majority; " + FORCE);
+        }
+        broken.addAll(drained);
+        if (broken.size() > nodes) {
+            return Optional.of(broken.size() + " nodes would be broken at the same time, and limits.nodes is " + nodes);
+        }
+        if (brokenPods > pods) {
+            return Optional.of(brokenPods + " pods would be broken at the same time, and limits.pods is " + pods);
+        }
+        return Optional.empty();
+    }
+}

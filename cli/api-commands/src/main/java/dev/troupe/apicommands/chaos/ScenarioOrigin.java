@@ -1,0 +1,44 @@
+package dev.troupe.apicommands.chaos;
+
+import dev.troupe.api.ConfigTree;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the fields that reach into the machine that runs a scenario. Only a file of the caller's may have them: whoever may create a
+ * ChaosRun must not be able to run programs as the user of {@code troupe chaos serve}.
+ *
+ * @param directory that of the file; empty for a ChaosRun
+ */
+record ScenarioOrigin(Optional<Path> directory) {
+    static final String COMMAND = "command";
+
+    /** Empty if the field is missing. */
+    List<String> command(ConfigTree fields) {
+        if (!fields.has(COMMAND)) {
+            return List.of();
+        }
+        requireFile(fields, COMMAND);
+        List<String> words = fields.texts(COMMAND);
+        if (words.isEmpty() || words.getFirst().isEmpty()) {
+            fields.forbidden(COMMAND, "must begin with a program, as [./check.sh]");
+        }
+        return words;
+    }
+
+    /** Empty if the field is missing. */
+    Optional<Path> file(ConfigTree fields, String field) {
+        if (!fields.has(field)) {
+            return Optional.empty();
+        }
+        requireFile(fields, field);
+        return directory.map(folder -> folder.resolve(fields.requiredText(field)));
+    }
+
+    private void requireFile(ConfigTree fields, String field) {
+        if (directory.isEmpty()) {
+            fields.forbidden(field, "is allowed only in a file for troupe chaos run, and not in a ChaosRun");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.troupe.apicommands.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One request to {@code /troupe/undo}, which follows the server's progress. */
+public final class UndoCall {
+    private final Consumer<String> progress;
+    private final Consumer<JsonNode> writing;
+    private final Map<String, ObjectNode> results = new LinkedHashMap<>();
+    private @Nullable ObjectNode planned;
+    private @Nullable ObjectNode report;
+    private String failure = "the response is incomplete";
+
+    /** @param writing receives the plan when the server begins to write it */
+    public UndoCall(Consumer<String> progress, Consumer<JsonNode> writing) {
+        this.progress = progress;
+        this.writing = writing;
+    }
+
+    /**
+     * Returns the report. If the connection breaks while the server writes, the report has the results that have arrived.
+     *
+     * @throws IOException if no plan has arrived
+     */
+    public ObjectNode send(HistoryClient client, JsonNode options) throws IOException {
+        try {
+            client.post("undo", Map.of("follow", "true"), options, this::receive);
+        } catch (IOException e) {
+            failure = Failures.text(e);
+            // Servers that have this route authorize it as another path.
+            if (e instanceof HistoryClient.NotFound || failure.contains("cannot post path")) {
+                failure =
+                        "this server cannot undo: it runs Troupe 0.1.0, or is no Troupe cluster. Use the troupe command of its version";
+            }
+        }
+        if (failure.contains("has no option volumes")) {
+            failure = "this server cannot undo the data of volumes: it runs an earlier Troupe";
+        }
+        if (report != null) {
+            return report;
+        }
+        if (planned == null) {
+            throw new IOException(failure);
+        }
+        for (JsonNode step : planned.path("steps")) {
+            ((ObjectNode) step).setAll(results.getOrDefault(UndoText.name(step), Json.object()));
+        }
+        planned.putArray("results").addAll(results.values());
+        return planned.put("written", true).put("interrupted", failure);
+    }
+
+    private void receive(JsonNode line) {
+        if (line.has("progress")) {
+            progress.accept(Json.text(line, "progress"));
+        } else if (line.get("planned") instanceof ObjectNode plan) {
+            planned = plan;
+            writing.accept(plan);
+        } else if (line.get("result") instanceof ObjectNode result) {
+            results.put(UndoText.name(result), result);
+        } else if (line.get("report") instanceof ObjectNode last) {
+            report = last;
+        } else if (line.has("error")) {
+            failure = Json.text(line.path("error"), "message");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** {@code troupe network}. */
+@NullMarked
+package dev.troupe.apicommands.network;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package dev.troupe.apicommands.recording;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.history.HistoryClient;
+import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.history.RecordingHeader;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.zip.GZIPOutputStream;
+
+/** Writes recordings. */
+public final class Recordings {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    private Recordings() {}
+
+    /**
+     * Writes the history, logs and usage of a period to a file, as far as the caller may read them.
+     *
+     * @param namespaces empty for all
+     * @param verdict the JSON report of a chaos run
+     * @param say receives sentences for the user: what the file contains, and what is missing
+     * @throws IOException with the cause; an earlier file of that name is unchanged then
+     */
+    public static void write(
+            Credentials credentials,
+            List<String> namespaces,
+            Instant from,
+            Instant to,
+            Optional<JsonNode> verdict,
+            Path file,
+            Consumer<String> say)
+            throws IOException {
+        write(credentials, namespaces, from.toString(), to.toString(), verdict, file, say);
+    }
+
+    /** The same for a period whose ends may be revisions, or ages by the cluster's clock, as {@code PointInTime} reads them. */
+    public static void write(
+            Credentials credentials,
+            List<String> namespaces,
+            String from,
+            String to,
+            Optional<JsonNode> verdict,
+            Path file,
+            Consumer<String> say)
+            throws IOException {
+        checkTarget(file);
+        namespaces.forEach(RecordingHeader::checkNamespace);
+        Map<String, String> query = Map.of("from", from, "to", to, "namespace", String.join(",", namespaces));
+        try (HistoryClient client = new HistoryClient(credentials);
+                BufferedReader lines = new BufferedReader(
+                        new InputStreamReader(client.open("GET", "recording", query), StandardCharsets.UTF_8))) {
+            RecordingHeader header = RecordingHeader.of(Json.read(next(lines))).with(verdict);
+            List<String> missing = new ArrayList<>();
+            DurableFiles.write(file, DurableFiles.Access.PRIVATE, out -> copy(header, lines, out, missing));
+            say.accept(
+                    "Recorded " + RecordingText.subject(header) + " in " + file + " (" + Files.size(file) + " bytes).");
+            say.accept("It has no content of Secrets, but logs, ConfigMaps and environment values are in it.");
+            RecordingText.missing(missing).forEach(say);
+        } catch (HistoryClient.NotFound e) {
+            throw new IOException("this control node runs an earlier release, which writes no recordings", e);
+        }
+    }
+
+    /** Fails if a recording cannot be written under this name, so that a long run can find out before it begins. */
+    public static void checkTarget(Path file) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null || (Files.exists(file) && !Files.isRegularFile(file))) {
+            throw new IOException("cannot write " + file + ": it is not a regular file");
+        }
+        if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+            throw new IOException("cannot write " + file + ": " + folder + " is not a writable directory");
+        }
+    }
+
+    private static void copy(RecordingHeader header, BufferedReader lines, OutputStream target, List<String> missing)
+            throws IOException {
+        try (OutputStream out = new BufferedOutputStream(new GZIPOutputStream(target, BUFFER_BYTES), BUFFER_BYTES)) {
+            long bytes = 0;
+            for (String line = header.json().toString(); ; line = next(lines)) {
+                byte[] text = (line + '\n').getBytes(StandardCharsets.UTF_8);
+                bytes += text.length;
+                if (bytes > (long) RecordingHeader.MAX_MEBIBYTES << 20) {
+                    throw new IOException("the recording would have more than " + RecordingHeader.MAX_MEBIBYTES
+                            + " MiB after unpacking; choose a shorter period, or fewer namespaces");
+                }
+                out.write(text);
+                if (line.startsWith("{\"missing\":")) {
+                    missing.add(Json.text(Json.read(line), "missing"));
+                } else if (line.startsWith("{\"end\":")) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** The next line of the cluster's answer. */
+    private static String next(BufferedReader lines) throws IOException {
+        String line;
+        try {
+            line = lines.readLine();
+        } catch (IOException e) {
+            throw new IOException("the cluster's answer broke off: " + Failures.text(e), e);
+        }
+        if (line == null || !line.endsWith("}")) {
+            throw new IOException("the cluster's answer ended before the recording was complete");
+        }
+        if (line.startsWith("{\"error\":")) {
+            throw new IOException(Json.text(Json.read(line).path("error"), "message"));
+        }
+        return line;
+    }
+}

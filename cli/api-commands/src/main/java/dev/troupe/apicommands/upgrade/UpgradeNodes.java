@@ -1,0 +1,62 @@
+package dev.troupe.apicommands.upgrade;
+
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster, as a {@link RollingUpgrade} uses it. Each method makes one attempt. */
+public interface UpgradeNodes {
+    /**
+     * A Node in the API.
+     *
+     * @param architecture its processor, such as {@code amd64}
+     * @param osImage the name and the version of its distribution
+     */
+    record Node(String name, boolean isControl, boolean isReady, String architecture, String osImage) {}
+
+    /** A server has answered no, so another attempt is useless. */
+    class Refusal extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public Refusal(String message) {
+            super(message);
+        }
+    }
+
+    /** A node runs a version that knows nothing of these upgrades. */
+    final class TooOld extends Refusal {
+        private static final long serialVersionUID = 1L;
+
+        public TooOld(String node) {
+            super(node + " runs a version of Troupe that cannot upgrade itself. Install the package on that machine by"
+                    + " hand this once; troupe upgrade plan shows the steps");
+        }
+    }
+
+    /** All nodes. The other methods know only the nodes that this one has returned. */
+    List<Node> nodes() throws IOException;
+
+    /** Empty if the journal is not replicated. */
+    Optional<JournalMembers> journal() throws IOException;
+
+    /** The unhealthy parts of a control node. */
+    List<String> failingParts(String node) throws IOException;
+
+    /** The claims, as {@code NAMESPACE/NAME}, whose volumes lie in the node's Btrfs pool, or are entering or leaving it. */
+    List<String> claimsInPool(String node) throws IOException;
+
+    UpgradeStatus status(String node) throws IOException;
+
+    /** Begins a job. The file is not sent for a rollback. */
+    UpgradeStatus begin(String node, UpgradeOrder order, Path file) throws IOException;
+
+    /** Lets a prepared job install its package. */
+    void proceed(String node, String job) throws IOException;
+
+    /** Ends a prepared job. */
+    void cancel(String node, String job) throws IOException;
+}

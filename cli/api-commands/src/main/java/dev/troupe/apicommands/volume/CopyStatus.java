@@ -1,0 +1,75 @@
+package dev.troupe.apicommands.volume;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.apicommands.access.Ages;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.access.FirstAnswer;
+import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.volume.copy.PoolTrouble;
+import dev.troupe.protocol.volume.copy.VolumeCopy;
+import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The pools and copies of volumes that need attention, for {@code troupe status}. */
+public final class CopyStatus {
+    private static final int MAX_LINES = 10;
+
+    private CopyStatus() {}
+
+    /** A sentence for each, the pools first. There are none if no server lists the objects, as for a user without the right. */
+    public static List<String> of(Credentials credentials, List<URI> servers) {
+        List<String> troubles = new ArrayList<>();
+        FirstAnswer.get(credentials, servers, "/api/v1/nodes?resourceVersion=0")
+                .ifPresent(nodes -> troubles.addAll(ofPools(nodes)));
+        troubles.addAll(ofCopies(credentials, servers));
+        return troubles;
+    }
+
+    static List<String> ofPools(JsonNode nodeList) {
+        List<String> troubles = new ArrayList<>();
+        for (JsonNode item : nodeList.path("items")) {
+            NodeView node = NodeView.of(item);
+            PoolTrouble.of(node)
+                    .ifPresent(trouble -> troubles.add(node.metadata().name() + ": " + trouble.message()));
+        }
+        return troubles;
+    }
+
+    private static List<String> ofCopies(Credentials credentials, List<URI> servers) {
+        return FirstAnswer.get(credentials, servers, VolumeClient.COPIES + "?resourceVersion=0").stream()
+                .flatMap(list -> list.path("items").valueStream())
+                .flatMap(copy -> trouble(new VolumeCopy(copy), Instant.now()).stream())
+                .sorted()
+                .toList();
+    }
+
+    static Optional<String> trouble(VolumeCopy copy, Instant now) {
+        String cause = copy.message().isEmpty() ? "" : ": " + copy.message();
+        if (copy.isLostSnapshot()) {
+            return Optional.of(copy.claim() + ": a snapshot on " + copy.node() + " is lost" + cause);
+        }
+        if (!copy.isFailing() && !copy.isTooOld(now)) {
+            return Optional.empty();
+        }
+        String what = copy.purpose() == Purpose.BACKUP ? "the backup by " : "the standby copy on ";
+        String age = ExpectedLoss.content(copy)
+                .map(time -> " is from " + Ages.ago(time, now))
+                .orElse(" has no content");
+        return Optional.of(copy.claim() + ": " + what + copy.node() + age
+                + (copy.isFailing() ? " and fails" + cause : " and is overdue"));
+    }
+
+    public static List<String> lines(List<String> troubles) {
+        List<String> lines = new ArrayList<>();
+        troubles.stream().limit(MAX_LINES).forEach(trouble -> lines.add("volume    " + TerminalText.line(trouble)));
+        if (troubles.size() > MAX_LINES) {
+            lines.add("volume    and " + (troubles.size() - MAX_LINES) + " more; see kubectl get volumecopies");
+        }
+        return lines;
+    }
+}

@@ -1,5 +1,0 @@
-/** The commands' clients for a cluster's API. */
-@NullMarked
-package dev.troupe.client.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code troupe advise}: compares requests and limits with the recorded usage. */
-@NullMarked
-package dev.troupe.client.advice;
-
-import org.jspecify.annotations.NullMarked;

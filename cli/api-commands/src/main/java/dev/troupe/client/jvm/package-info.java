@@ -1,5 +1,0 @@
-/** Brings dumps of the JVMs in containers to the caller's machine. */
-@NullMarked
-package dev.troupe.client.jvm;
-
-import org.jspecify.annotations.NullMarked;

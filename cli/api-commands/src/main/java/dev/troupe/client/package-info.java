@@ -1,5 +1,0 @@
-/** The command line of the client, which the full program extends. */
-@NullMarked
-package dev.troupe.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes recordings: the history, logs and usage of a period, in one file. */
-@NullMarked
-package dev.troupe.client.recording;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The client of {@code troupe plan}: its input, its request, and its report as text. */
-@NullMarked
-package dev.troupe.client.simulation;
-
-import org.jspecify.annotations.NullMarked;

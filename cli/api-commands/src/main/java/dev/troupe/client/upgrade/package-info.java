@@ -1,5 +1,0 @@
-/** Upgrades: what one would do, and the way from node to node. */
-@NullMarked
-package dev.troupe.client.upgrade;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Tests of the advice on requests and limits. */
+@NullMarked
+package dev.troupe.apicommands.advice;
+
+import org.jspecify.annotations.NullMarked;

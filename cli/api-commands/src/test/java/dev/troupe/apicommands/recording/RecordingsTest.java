@@ -1,0 +1,94 @@
+package dev.troupe.apicommands.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import dev.troupe.api.Json;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.RecordingHeader;
+import dev.troupe.protocol.usage.UsageResolution;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file gets its name only when the cluster has sent the whole recording. */
+final class RecordingsTest {
+    private static final String HEADER = new RecordingHeader(
+                            Instant.EPOCH,
+                            Instant.EPOCH,
+                            List.of(),
+                            new JournalRange(0, 0),
+                            UsageResolution.FINE,
+                            Optional.empty())
+                    .json()
+            + "\n";
+
+    private final List<String> said = new ArrayList<>();
+    private final Path directory;
+    private final Path file;
+
+    RecordingsTest(@TempDir Path directory) throws IOException {
+        this.directory = directory;
+        this.file = Files.writeString(directory.resolve("run.rec"), "earlier");
+    }
+
+    private void record(String answer) throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/troupe/recording", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        server.start();
+        try {
+            Credentials credentials = new Credentials(
+                    URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
+                    null,
+                    SSLContext.getDefault(),
+                    "",
+                    new Credentials.Options("", false, Optional.empty(), List.of()));
+            Optional<JsonNode> verdict = Optional.of(Json.object().put("verdict", "Failed"));
+            Recordings.write(credentials, List.of(), Instant.EPOCH, Instant.EPOCH, verdict, file, said::add);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void addsTheVerdictAndSaysWhatIsInItAndWhatIsMissing() throws Exception {
+        record(HEADER + "{\"missing\":\"Node a is away.\"}\n{\"end\":true}\n");
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .containsSubsequence("\"verdict\":{\"verdict\":\"Failed\"}}\n", "Node a is away.", "\"end\"");
+        }
+        assertThat(String.join("\n", said)).contains("logs, ConfigMaps and environment values", "- Node a is away.");
+    }
+
+    @Test
+    void keepsTheEarlierFileIfTheAnswerIsIncomplete() {
+        assertThatIOException()
+                .isThrownBy(() -> record(HEADER))
+                .withMessageContaining("before the recording was complete");
+        assertThatIOException()
+                .isThrownBy(() -> record(HEADER + "{\"error\":{\"message\":\"the database does not answer\"}}\n"))
+                .withMessage("the database does not answer");
+        assertThat(file).hasContent("earlier");
+        assertThat(directory.toFile().list()).containsExactly("run.rec");
+        assertThat(said).isEmpty();
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests of {@code troupe upgrade}. */
+@NullMarked
+package dev.troupe.apicommands.upgrade;
+
+import org.jspecify.annotations.NullMarked;

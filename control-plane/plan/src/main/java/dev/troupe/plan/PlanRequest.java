@@ -1,0 +1,98 @@
+package dev.troupe.plan;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The change that a plan is about: first the objects are applied, then nodes are drained, then nodes are lost.
+ *
+ * @param namespace for objects that name none
+ * @param fieldManager whose earlier fields the objects replace; empty for those of kubectl and Helm
+ */
+record PlanRequest(
+        List<ObjectNode> objects, String namespace, String fieldManager, List<String> drain, List<String> lose) {
+    private static final int MAX_OBJECTS = 2_000;
+    private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose");
+
+    /** A parsed value needs up to a hundred bytes, however short its text is. */
+    private static final long MAX_TOKENS =
+            Math.min(2_000_000, Runtime.getRuntime().maxMemory() / 256);
+
+    private static void requireFewTokens(byte[] body) throws IOException {
+        try (JsonParser parser = Json.mapper().createParser(body)) {
+            for (long tokens = 0; parser.nextToken() != null; tokens++) {
+                if (tokens > MAX_TOKENS) {
+                    throw ApiException.tooLarge(
+                            "a plan on this node takes at most " + MAX_TOKENS + " names and values");
+                }
+            }
+        }
+    }
+
+    /** @throws ApiException 400, or 413 */
+    static PlanRequest parse(byte[] body) {
+        JsonNode request;
+        try {
+            requireFewTokens(body);
+            request = Json.read(body);
+        } catch (IOException | UncheckedIOException e) {
+            throw ApiException.badRequest("the request is not JSON"); // the cause may quote a Secret
+        }
+        request.fieldNames().forEachRemaining(field -> {
+            if (!FIELDS.contains(field)) {
+                throw ApiException.badRequest("unknown field \"" + field + '"');
+            }
+        });
+        List<ObjectNode> objects =
+                list(request, "objects").map(PlanRequest::object).toList();
+        if (objects.size() > MAX_OBJECTS) {
+            throw ApiException.tooLarge("a plan takes at most " + MAX_OBJECTS + " objects, not " + objects.size());
+        }
+        String namespace = Json.text(request, "namespace");
+        PlanRequest parsed = new PlanRequest(
+                objects,
+                namespace.isEmpty() ? "default" : namespace,
+                Json.text(request, "fieldManager"),
+                nodes(request, "drain"),
+                nodes(request, "lose"));
+        if (objects.isEmpty() && parsed.drain().isEmpty() && parsed.lose().isEmpty()) {
+            throw ApiException.badRequest("the request must have objects, drain or lose");
+        }
+        return parsed;
+    }
+
+    private static Stream<JsonNode> list(JsonNode request, String field) {
+        if (request.hasNonNull(field) && !request.path(field).isArray()) {
+            throw ApiException.badRequest(field + ": must be a list");
+        }
+        return request.path(field).valueStream();
+    }
+
+    private static ObjectNode object(JsonNode item) {
+        JsonNode metadata = item.path("metadata");
+        if (item instanceof ObjectNode object
+                && !Json.text(object, "apiVersion").isEmpty()
+                && !Json.text(object, "kind").isEmpty()
+                && !(Json.text(metadata, "name") + Json.text(metadata, "generateName")).isEmpty()) {
+            return object;
+        }
+        throw ApiException.badRequest("objects: each must have apiVersion, kind and metadata.name");
+    }
+
+    private static List<String> nodes(JsonNode request, String field) {
+        List<String> names =
+                list(request, field).map(JsonNode::asText).distinct().toList();
+        if (names.stream().anyMatch(name -> name.isEmpty() || name.contains("/"))) {
+            throw ApiException.badRequest(field + ": must be names of nodes");
+        }
+        return names;
+    }
+}

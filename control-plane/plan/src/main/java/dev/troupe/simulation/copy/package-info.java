@@ -1,5 +1,0 @@
-/** A copy of the cluster in memory, on which the real controllers run in simulated time. */
-@NullMarked
-package dev.troupe.simulation.copy;
-
-import org.jspecify.annotations.NullMarked;

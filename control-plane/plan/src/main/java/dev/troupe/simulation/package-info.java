@@ -1,5 +1,0 @@
-/** Plans: makes a change in a simulated copy of the cluster, with the caller's rights. */
-@NullMarked
-package dev.troupe.simulation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The cluster's DNS: a server in each node. */
-@NullMarked
-package dev.troupe.service.dns;
-
-import org.jspecify.annotations.NullMarked;

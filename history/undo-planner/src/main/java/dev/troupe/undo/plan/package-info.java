@@ -1,5 +1,0 @@
-/** The decisions of {@code troupe undo}, as pure functions over the versions of objects. */
-@NullMarked
-package dev.troupe.undo.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package dev.troupe.undoplanner.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a step destroys or starts, beyond its object. */
+public final class Hazards {
+    private static final Set<String> FINISHED = Set.of("Complete", "Failed", "Succeeded");
+
+    private Hazards() {}
+
+    /** The step with the warnings that it needs. */
+    public static Step named(Step step) {
+        String hazard = switch (step.action()) {
+            case CREATE -> ofCreation(step);
+            case UPDATE -> ofUpdate(step);
+            case DELETE -> ofDeletion(step);
+            case REPLACE ->
+                Stream.of(
+                                "a field cannot be changed, so it is deleted with all that it owns, and created again",
+                                ofDeletion(step),
+                                ofCreation(step))
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining("; "));
+        };
+        return hazard.isEmpty() ? step : step.warning(hazard);
+    }
+
+    private static String ofCreation(Step step) {
+        JsonNode status = step.base().object().path("status");
+        boolean finished = FINISHED.contains(Json.text(status, "phase"))
+                || status.path("conditions")
+                        .valueStream()
+                        .anyMatch(condition -> FINISHED.contains(Json.text(condition, "type"))
+                                && Json.text(condition, "status").equals("True"));
+        return switch (step.key().resource()) {
+            case Resources.JOBS -> finished ? "it had finished, and runs again" : "it runs again from its beginning";
+            case Resources.PODS -> finished ? "it had finished, and runs again" : "";
+            default -> "";
+        };
+    }
+
+    private static String ofUpdate(Step step) {
+        JsonNode had = step.base().declared().path("spec");
+        JsonNode gets = step.wanted().path("spec");
+        boolean destroys = switch (step.key().resource()) {
+            case Resources.STATEFUL_SETS ->
+                deletesClaims(gets, "whenScaled")
+                        && (gets.path("replicas").asInt() < had.path("replicas").asInt()
+                                || !deletesClaims(had, "whenScaled"));
+            case Resources.PERSISTENT_VOLUMES ->
+                Json.text(gets, "persistentVolumeReclaimPolicy").equals("Delete")
+                        && !Json.text(had, "persistentVolumeReclaimPolicy").equals("Delete");
+            default -> false;
+        };
+        return destroys ? "its policy then deletes the content of volumes that are no longer in use" : "";
+    }
+
+    private static String ofDeletion(Step step) {
+        return switch (step.key().resource()) {
+            case Resources.NAMESPACES -> "deletes everything in it, also the content of its volumes";
+            case Resources.CUSTOM_RESOURCE_DEFINITIONS -> "deletes all objects of this kind";
+            case Resources.PERSISTENT_VOLUME_CLAIMS, Resources.PERSISTENT_VOLUMES ->
+                "deletes the content of the volume, unless that is retained or kept";
+            case ReadySnapshot.RESOURCE -> "deletes the data of the snapshot, unless its class retains it";
+            case Resources.SECRETS -> "erases its content, also from the history, unless deleted Secrets are kept";
+            case Resources.STATEFUL_SETS ->
+                deletesClaims(step.base().declared().path("spec"), "whenDeleted")
+                        ? "deletes its claims, and the content of their volumes"
+                        : "";
+            default ->
+                Derivation.isCustom(step.key())
+                        ? "deletes what its operator has made for it, which may include claims and their content"
+                        : "";
+        };
+    }
+
+    static boolean deletesClaims(JsonNode spec, String when) {
+        return Json.text(spec.path("persistentVolumeClaimRetentionPolicy"), when)
+                .equals("Delete");
+    }
+}

@@ -1,5 +1,0 @@
-/** Gateway API: the controller that writes status and Services, and each node's proxy. */
-@NullMarked
-package dev.troupe.service.gateway;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The node's side of the proxy for Ingresses and Gateways: it collects the routes, and supervises the process. */
-@NullMarked
-package dev.troupe.service.proxy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which certificates to issue, and when an ACME server may be asked. */
-@NullMarked
-package dev.troupe.service.certificate.plan;
-
-import org.jspecify.annotations.NullMarked;

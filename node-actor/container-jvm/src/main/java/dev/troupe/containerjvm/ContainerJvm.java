@@ -1,0 +1,70 @@
+package dev.troupe.containerjvm;
+
+import dev.troupe.protocol.usage.Measure;
+import dev.troupe.protocol.usage.UsagePoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the JVM of one container, if it has any. Not thread-safe. */
+final class ContainerJvm {
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerJvm.class);
+
+    /** A script or a launcher may start a JVM late, so a container is searched again, but ever less often. */
+    private static final int MAX_READINGS_BETWEEN_SEARCHES = 32;
+
+    private static final long MAX_GC_MICROS = TimeUnit.MINUTES.toMicros(2);
+
+    private final Supplier<List<Path>> processes;
+    private Optional<JvmProcess> jvm = Optional.empty();
+    private int readingsBetweenSearches = 1;
+    private int readingsUntilSearch;
+    private long gcMicrosBefore;
+
+    /** @param processes gives the directories in {@code /proc} of the container's processes, the oldest first */
+    ContainerJvm(Supplier<List<Path>> processes) {
+        this.processes = processes;
+    }
+
+    /** Adds to the container's point of this reading, and returns what was read. */
+    Optional<JvmReading> read(UsagePoint point) {
+        // The id of an ended process may have gone to one of another container.
+        jvm = jvm.filter(known -> processes.get().contains(known.directory()));
+        if (--readingsUntilSearch <= 0) {
+            Optional<JvmProcess> found = JvmProcess.largestOf(processes.get());
+            if (!found.equals(jvm)) {
+                jvm = found;
+                gcMicrosBefore = -1;
+            }
+            readingsUntilSearch = readingsBetweenSearches;
+            readingsBetweenSearches = Math.min(2 * readingsBetweenSearches, MAX_READINGS_BETWEEN_SEARCHES);
+        }
+        try {
+            return jvm.isEmpty() ? Optional.empty() : Optional.of(add(jvm.get().read(), point));
+        } catch (IOException e) {
+            LOG.debug("a JVM has ended, or its counters cannot be read", e);
+            jvm = Optional.empty();
+            return Optional.empty();
+        }
+    }
+
+    /** The time in the collector before the first reading may be from days ago, if the node has just started. */
+    private JvmReading add(JvmReading now, UsagePoint point) {
+        long gcMicros = gcMicrosBefore < 0 ? 0 : Math.min(now.gcMicros() - gcMicrosBefore, MAX_GC_MICROS);
+        gcMicrosBefore = now.gcMicros();
+        point.add(Measure.HEAP_USED_BYTES, now.heapUsedBytes())
+                .add(Measure.HEAP_SURVIVED_BYTES, now.heapSurvivedBytes())
+                .add(Measure.HEAP_COMMITTED_BYTES, now.heapCommittedBytes())
+                .add(Measure.HEAP_MAX_BYTES, now.heapMaxBytes())
+                .add(Measure.HEAP_OPTION_BYTES, now.heapOptionBytes())
+                .add(Measure.METASPACE_BYTES, now.metaspaceBytes())
+                .add(Measure.JVM_THREADS, now.threads())
+                .add(Measure.GC_MICROS, gcMicros);
+        return now;
+    }
+}

@@ -1,0 +1,89 @@
+package dev.troupe.containerjvm;
+
+import dev.troupe.host.file.DiskBudget;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
+
+/** A dump on the node's disk, on its way to the caller. It has no name, so nobody else can open it, and a crash leaves nothing. */
+final class DumpFile implements AutoCloseable {
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    /** The disk is checked once for so many bytes. */
+    private static final long ROOM_BYTES = 16 << 20;
+
+    private final FileChannel file;
+    private final DiskBudget disk;
+    private volatile long bytes;
+
+    DumpFile(Path folder, DiskBudget disk) throws IOException {
+        this.disk = disk;
+        // Linux deletes the name at once.
+        this.file = FileChannel.open(
+                Files.createTempFile(folder, "dump", ""),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /** Any thread may ask while another one appends. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** @throws IOException also if the source is longer than the maximum, or would take from the reserve of the node's disk */
+    void append(ReadableByteChannel source, long maxBytes) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+        long checkedUpTo = 0;
+        while (source.read(buffer.clear()) >= 0) {
+            long after = bytes + buffer.flip().remaining();
+            if (after > maxBytes) {
+                throw new IOException("the dump is larger than " + (maxBytes >> 20) + " MiB");
+            }
+            if (after > checkedUpTo) {
+                requireRoom();
+                checkedUpTo = after + ROOM_BYTES;
+            }
+            while (buffer.hasRemaining()) {
+                file.write(buffer);
+            }
+            bytes = after;
+        }
+    }
+
+    private void requireRoom() throws IOException {
+        if (!disk.hasRoom(2 * ROOM_BYTES)) {
+            throw new IOException("the node's disk has no room for more than " + (bytes >> 20) + " MiB of the dump");
+        }
+    }
+
+    /** The bytes between two positions. */
+    record Part(DumpFile dump, long from, long to) {
+        void sendTo(Consumer<ByteBuffer> receiver) throws IOException {
+            for (long at = from; at < to; ) {
+                ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, to - at));
+                int read = dump.file.read(chunk, at);
+                if (read < 0) {
+                    throw new EOFException("the dump on the node's disk was shortened");
+                }
+                at += read;
+                receiver.accept(chunk.flip());
+            }
+        }
+    }
+
+    Part whole() {
+        return new Part(this, 0, bytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,5 +1,0 @@
-/** Nodes take images from each other: what a node offers, how it finds an offer, and how it pulls with one. */
-@NullMarked
-package dev.troupe.node.peer;
-
-import org.jspecify.annotations.NullMarked;

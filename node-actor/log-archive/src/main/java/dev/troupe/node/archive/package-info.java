@@ -1,5 +1,0 @@
-/** Logs that outlive their pods: how a node compresses, limits, searches and erases them (ADR 109). */
-@NullMarked
-package dev.troupe.node.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,180 @@
+package dev.troupe.nodeprocess;
+
+import com.typesafe.config.ConfigException;
+import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
+import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.nodeprocess.settings.EndpointOrder;
+import dev.troupe.nodeprocess.settings.EndpointSettings;
+import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.nodeprocess.settings.NodeFile;
+import dev.troupe.nodeprocess.settings.SettingsFile;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.Era;
+import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Executes an {@link EndpointOrder} on a control node: writes {@code node.conf}, restarts the node in its turn, and then changes
+ * {@code admin.conf}.
+ *
+ * @param running the settings with which the node has started
+ * @param journal its members, if it is replicated
+ * @param restart empty if nothing would start the node again
+ */
+record EndpointAgent(
+        EndpointSettings running,
+        ChangeFeed feed,
+        ObjectClient objects,
+        Supplier<Optional<JournalMembers>> journal,
+        Optional<Restart> restart,
+        InstantSource clock) {
+    private static final String COMPONENT = "endpoint";
+    private static final Logger LOG = LoggerFactory.getLogger(EndpointAgent.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, COMPONENT);
+    private static final Set<String> OPEN =
+            Set.of(EndpointOrder.ORDERED, EndpointOrder.WRITTEN, EndpointOrder.NEXT_START);
+    private static final Executor AFTER_A_PAUSE =
+            CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS, Thread::startVirtualThread);
+
+    /** Begins a restart of this node. */
+    interface Restart {
+        void begin() throws IOException;
+    }
+
+    /** The unit runs only the node of the usual folder, and gives it this variable. */
+    static Optional<Restart> bySystemd(NodeConfig node) {
+        return "/run/troupe".equals(System.getenv("RUNTIME_DIRECTORY"))
+                        && node.pki().equals(Path.of("/etc/troupe/pki"))
+                ? Optional.of(() -> Subprocess.output("systemctl", "restart", "--no-block", "troupe"))
+                : Optional.empty();
+    }
+
+    /** Looks again and again until the node ends or restarts. */
+    void start(CompletionStage<?> end) {
+        AFTER_A_PAUSE.execute(() -> {
+            try {
+                if (end.toCompletableFuture().isDone() || look()) {
+                    return;
+                }
+            } catch (RuntimeException e) {
+                FAILURES.warn("follow", EndpointOrder.CONFIG_MAP, e);
+            }
+            start(end);
+        });
+    }
+
+    /** Returns whether the node restarts. Blocks. */
+    boolean look() {
+        if (open().isEmpty()) {
+            return false;
+        }
+        feed.catchUp().toCompletableFuture().join();
+        return open().map(this::execute).orElse(false);
+    }
+
+    /** A restoration may bring an order back that a later one has replaced. Nodes of a local cluster have no such settings. */
+    private Optional<StoredObject> open() {
+        return feed.find(EndpointOrder.CONFIG_MAP).filter(map -> {
+            EndpointOrder order = EndpointOrder.of(map.tree());
+            return OPEN.contains(order.states().getOrDefault(name(), ""))
+                    && order.revision() >= Era.start(feed.head())
+                    && Files.exists(file("node.conf"));
+        });
+    }
+
+    private boolean execute(StoredObject map) {
+        EndpointOrder order = EndpointOrder.of(map.tree());
+        try {
+            String state = changeFiles(order);
+            boolean restarts = state.equals(EndpointOrder.WRITTEN) && mayRestart(order);
+            report(map, order.with(name(), state, restarts));
+            if (restarts) {
+                LOG.info("this node restarts to serve the endpoint {}", order.endpoint());
+                restart.orElseThrow().begin();
+            }
+            return restarts;
+        } catch (IOException | IllegalArgumentException | ConfigException | UncheckedIOException e) {
+            LOG.warn("this node does not take the endpoint {}: {}", order.endpoint(), Failures.text(e));
+            report(map, order.with(name(), Failures.text(e), false));
+            return false;
+        }
+    }
+
+    /** Returns the node's next state. Settings with which it could not start are refused here. */
+    private String changeFiles(EndpointOrder order) throws IOException {
+        Path file = file("node.conf");
+        EndpointSettings stored = new EndpointSettings(NodeFile.checkedSettings(file, _ -> {}));
+        if (!stored.follow(order)) {
+            boolean isKnown = stored.present().stream()
+                    .allMatch(own -> order.replaces().contains(own)
+                            || own.equals(order.endpoint())
+                            || own.equals(order.shared()));
+            if (!isKnown || !EndpointOrder.ORDERED.equals(order.states().get(name()))) {
+                throw new IOException(file + " has a setting of its own, " + stored.present()
+                        + ". To replace it, run troupe change-endpoint on that node");
+            }
+            SettingsFile.change(file, stored.wanted(order));
+        }
+        if (!running.follow(order)) {
+            return restart.isPresent() ? EndpointOrder.WRITTEN : EndpointOrder.NEXT_START;
+        }
+        running.moveKubeconfig(file("admin.conf"), order);
+        return EndpointOrder.DONE;
+    }
+
+    private boolean mayRestart(EndpointOrder order) {
+        List<NodeView> others = feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(StoredObject::asNode)
+                .filter(node -> node.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL))
+                .filter(node -> !node.metadata().name().equals(name()))
+                .toList();
+        int away =
+                (int) others.stream().filter(node -> !node.status().isReady()).count();
+        return others.stream().noneMatch(node -> node.metadata().name().equals(order.turn()))
+                && EndpointOrder.allowsRestart(others.size() + 1, away)
+                && journal.get().map(members -> members.canSpare(name())).orElse(true);
+    }
+
+    /** Fails if the order has changed, so only one node gets the turn. */
+    private void report(StoredObject map, EndpointOrder next) {
+        if (!next.equals(EndpointOrder.of(map.tree()))) {
+            byte[] patch = Json.write(next.configMap(Long.toString(map.revision())));
+            WriteOptions options = WriteOptions.internal(COMPONENT, clock.instant());
+            objects.write(new WriteRequest.Patch(map.key(), "", WriteRequest.PatchType.MERGE, patch, options))
+                    .toCompletableFuture()
+                    .join();
+        }
+    }
+
+    private String name() {
+        return running.config().getString("troupe.machine.name");
+    }
+
+    private Path file(String name) {
+        return NodeConfig.from(running.config()).pki().resolveSibling(name);
+    }
+}

@@ -1,0 +1,61 @@
+package dev.troupe.nodeprocess.jvm;
+
+import com.typesafe.config.Config;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.pekko.dispatch.DispatcherPrerequisites;
+import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
+import org.apache.pekko.dispatch.ExecutorServiceFactory;
+import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
+import org.apache.pekko.dispatch.MonitorableThreadFactory;
+import org.apache.pekko.dispatch.ThreadPoolConfig;
+
+/**
+ * Pekko's fork-join executor, in which busy actors cannot keep others waiting.
+ *
+ * <p>A thread of the JDK's pool takes tasks from outside only when it has none of its own, and an actor with more messages
+ * queues itself again at the same thread. So as many busy actors as there are threads would stop all others: controllers that
+ * read all pods, for example, would stop all requests.
+ */
+public final class FairExecutor extends ExecutorServiceConfigurator {
+    /** With one of so many own tasks, a thread also queues one from outside. */
+    private static final int OWN_TASKS = 8;
+
+    private final int threads;
+
+    /** Called by Pekko, with the settings of a dispatcher; uses only the parallelism of its {@code fork-join-executor}. */
+    public FairExecutor(Config dispatcher, DispatcherPrerequisites prerequisites) {
+        super(dispatcher, prerequisites);
+        Config pool = dispatcher.getConfig("fork-join-executor");
+        this.threads = ThreadPoolConfig.scaledPoolSize(
+                pool.getInt("parallelism-min"), pool.getDouble("parallelism-factor"), pool.getInt("parallelism-max"));
+    }
+
+    @Override
+    public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory factory) {
+        MonitorableThreadFactory general = (MonitorableThreadFactory) factory;
+        return () -> new Pool(threads, general.withName(general.name() + '-' + id));
+    }
+
+    private static final class Pool extends ForkJoinPool {
+        Pool(int threads, MonitorableThreadFactory factory) {
+            super(threads, factory, MonitorableThreadFactory.doNothing(), /* asyncMode= */ true);
+        }
+
+        @Override
+        public void execute(Runnable work) {
+            if (ForkJoinTask.getPool() == this && ThreadLocalRandom.current().nextInt(OWN_TASKS) == 0) {
+                ForkJoinTask<?> waiting = pollSubmission();
+                if (waiting != null) {
+                    execute(waiting);
+                }
+            }
+            execute(
+                    work instanceof ForkJoinTask<?> mailbox
+                            ? mailbox
+                            : new ForkJoinExecutorConfigurator.PekkoForkJoinTask(work));
+        }
+    }
+}

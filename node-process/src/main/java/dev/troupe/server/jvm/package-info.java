@@ -1,5 +1,0 @@
-/** Tuning of a node's JVM: the actors' thread pool, the garbage collector, and metrics of mailboxes. */
-@NullMarked
-package dev.troupe.server.jvm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Wires the modules into a control node or a worker, and starts and stops them in order. */
-@NullMarked
-package dev.troupe.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+package dev.troupe.placement;
+
+import dev.troupe.protocol.object.StoredObject;
+import java.util.List;
+
+/** Reads the present objects of a cluster, from a node's memory or through the API. */
+@FunctionalInterface
+public interface ClusterObjects {
+    /** @param namespace empty for all */
+    List<StoredObject> list(String resource, String namespace);
+}

@@ -1,4 +1,0 @@
-package dev.troupe.scheduler.plan.device;
-
-/** A device for a request. Its grant does not count if the request is for admin access. */
-record Choice(DeviceRequest request, OfferedDevice device, Grant grant) {}

@@ -1,9 +1,0 @@
-package dev.troupe.scheduler.plan.device;
-
-/** Names a pool in the whole cluster. */
-record PoolId(String driver, String name) {
-    @Override
-    public String toString() {
-        return driver + '/' + name;
-    }
-}

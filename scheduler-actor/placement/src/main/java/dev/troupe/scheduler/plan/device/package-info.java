@@ -1,5 +1,0 @@
-/** Dynamic resource allocation: which devices exist, which are in use, and which ones a pod's claims get on a node. */
-@NullMarked
-package dev.troupe.scheduler.plan.device;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The filters, which exclude nodes for a pod. They have the names of kube-scheduler's plugins. */
-@NullMarked
-package dev.troupe.scheduler.plan.filter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Data and decisions of the scheduler: nodes in arrays, the queue of pods, the cycle that selects a node. */
-@NullMarked
-package dev.troupe.scheduler.plan;
-
-import org.jspecify.annotations.NullMarked;

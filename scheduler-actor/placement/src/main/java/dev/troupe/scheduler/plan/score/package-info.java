@@ -1,5 +1,0 @@
-/** The scores, which rate nodes for a pod. They have the names of kube-scheduler's plugins. */
-@NullMarked
-package dev.troupe.scheduler.plan.score;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What clients did and saw, and the rules for it. Independent of any cluster. */
-@NullMarked
-package dev.troupe.consistency.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Machines for tests and benchmarks: containers with systemd, a disk and a network of their own. */
-@NullMarked
-package dev.troupe.consistency.machine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package dev.troupe.consistencytests.fault;
+
+import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.access.JournalStatus;
+import dev.troupe.apicommands.access.LocalNodeStatus;
+import dev.troupe.apicommands.chaos.load.Connection;
+import dev.troupe.cli.chaos.ClusterDamage;
+import dev.troupe.cli.local.ClusterState;
+import dev.troupe.cli.local.LocalCluster;
+import dev.troupe.cli.local.LocalNode;
+import dev.troupe.node.adapter.HostPrograms;
+import dev.troupe.node.image.ImageArchive;
+import dev.troupe.node.image.SmallImages;
+import dev.troupe.protocol.history.JournalMembers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** An isolated cluster for faults, whose databases have disks of their own. Closing it removes everything. */
+public final class ChaosCluster implements AutoCloseable {
+    /** The image of the pods, which is built from the host's busybox. */
+    public static final String IMAGE = "localhost/troupe-chaos:1";
+
+    private final ClusterDirectory directory;
+    private final LocalCluster cluster;
+    private final ClusterDamage damage;
+    private final Map<String, NodeDisk> disks = new LinkedHashMap<>();
+    private final LocalCluster.Spec spec;
+
+    private ChaosCluster(ClusterDirectory directory, int nodes, boolean sharedDatabase) {
+        this.directory = directory;
+        this.cluster = new LocalCluster(directory, System.err::println);
+        this.damage = new ClusterDamage(cluster);
+        this.spec = new LocalCluster.Spec(
+                nodes, nodes, sharedDatabase ? ClusterState.SHARED : "embedded", "containerd", true);
+    }
+
+    /** Creates a cluster. @param nodes how many, all of them control nodes; at least two */
+    public static ChaosCluster start(int nodes, boolean sharedDatabase) throws IOException {
+        Path root = Files.createTempDirectory("tc"); // short, because the paths of unix sockets are limited
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        ChaosCluster made = new ChaosCluster(ClusterDirectory.of(root), nodes, sharedDatabase);
+        try {
+            made.createDisks();
+            made.cluster.up(made.spec);
+            made.loadImage();
+            return made;
+        } catch (IOException | RuntimeException failure) {
+            made.close();
+            throw failure;
+        }
+    }
+
+    private void createDisks() throws IOException {
+        if (hasSharedDatabase()) {
+            createDisk(ClusterDirectory.DATABASE_HOST, directory.data(ClusterDirectory.DATABASE_HOST));
+        }
+        for (int number = 1; !hasSharedDatabase() && number <= spec.nodes(); number++) {
+            createDisk("node-" + number, directory.data("node-" + number).resolve("database"));
+        }
+    }
+
+    private void createDisk(String host, Path folder) throws IOException {
+        NodeDisk disk = new NodeDisk(directory.root().resolve(host + ".disk"), folder);
+        disk.create();
+        disks.put(host, disk);
+    }
+
+    boolean hasSharedDatabase() {
+        return spec.database().equals(ClusterState.SHARED);
+    }
+
+    /** The node that leads a replicated journal. */
+    Optional<String> leader() {
+        try {
+            return JournalStatus.of(Credentials.read(directory.kubeconfig()), servers())
+                    .flatMap(JournalMembers::leader);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the kubeconfig", e);
+        }
+    }
+
+    LocalNode node(String name) {
+        return cluster.node(name);
+    }
+
+    /** Containers go last: while they are killed, the kernel might write what is not synced. */
+    void cutPower(List<String> nodes) {
+        List<NodeDisk> lost =
+                nodes.stream().filter(disks::containsKey).map(this::disk).toList();
+        nodes.parallelStream().map(this::node).forEach(node -> {
+            node.partition();
+            node.crash();
+            node.killDatabase();
+        });
+        lost.forEach(NodeDisk::powerOff);
+        lost.forEach(NodeDisk::powerOn);
+        lost.forEach(NodeDisk::tearWrite);
+        nodes.parallelStream().map(this::node).forEach(LocalNode::kill);
+    }
+
+    /** Starts all nodes at once; returns when they are Ready. */
+    void startAll() {
+        nodeNames().forEach(name -> node(name).heal());
+        cluster.up(spec);
+    }
+
+    private void loadImage() throws IOException {
+        Path file = Files.createTempFile("troupe-chaos", ".tar");
+        try {
+            ImageArchive archive = new ImageArchive();
+            archive.add(SmallImages.busybox(HostPrograms.find("busybox")), List.of(IMAGE));
+            archive.write(file);
+            cluster.loadImages(file);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Stops all nodes and the database, and starts them again; returns when the nodes are Ready. */
+    public void restart() {
+        cluster.down();
+        cluster.up(spec);
+    }
+
+    /** The names of the nodes. */
+    public List<String> nodeNames() {
+        return cluster.nodes().stream().map(LocalNodeStatus::name).toList();
+    }
+
+    /** The URL of the API on every node. */
+    public List<URI> servers() {
+        return cluster.nodes().stream()
+                .map(node -> URI.create("https://" + node.address() + ':' + LocalNodeStatus.API_PORT))
+                .toList();
+    }
+
+    /** A connection to any node, with the administrator's rights. @param first the index of the first one to use */
+    public Connection connect(int first) {
+        return connect(servers(), first);
+    }
+
+    /** A connection to one node only. */
+    public Connection connectTo(URI server) {
+        return connect(List.of(server), 0);
+    }
+
+    private Connection connect(List<URI> servers, int first) {
+        try {
+            return new Connection(Credentials.read(directory.kubeconfig()), servers, first);
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read the kubeconfig", e);
+        }
+    }
+
+    /** The directory with the nodes' logs. */
+    public Path root() {
+        return directory.root();
+    }
+
+    ClusterDamage damage() {
+        return damage;
+    }
+
+    /** @param host a node, or the host of the shared database */
+    NodeDisk disk(String host) {
+        return Objects.requireNonNull(disks.get(host), host);
+    }
+
+    @Override
+    public void close() {
+        try {
+            cluster.down();
+        } finally {
+            TestLogs.keep("cluster", directory.root());
+            disks.values().forEach(NodeDisk::unmount);
+            cluster.purge();
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Programs as Troupe's users write them, on the usual client libraries. They know nothing of Troupe. */
-@NullMarked
-package dev.troupe.clients;
-
-import org.jspecify.annotations.NullMarked;
