@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The modules depend on each other as the table in ARCHITECTURE.md says. */
@@ -39,6 +40,25 @@ class ModulesTest {
                     .isSubsetOf(allowed);
             if (module.startsWith("lib/")) {
                 assertThat(allowed).as(module).allMatch(name -> modules.contains("lib/" + name));
+            }
+        }
+    }
+
+    @Test
+    void aPackageIsNamedLikeItsModule() throws IOException {
+        // A benchmark may lie in the package that it measures.
+        String pattern = "<module>(?!tools/benchmarks<|examples/)(.+)</module>";
+        for (String module : found(pattern, Files.readString(ROOT.resolve("pom.xml")))) {
+            Path packages = ROOT.resolve(module).resolve("src/main/java/dev/troupe");
+            if (!Files.exists(packages)) {
+                continue;
+            }
+            String pom = Files.readString(ROOT.resolve(module).resolve("pom.xml"));
+            String name = found("<artifactId>(.+)</artifactId>", pom.replaceFirst("(?s)<parent>.*</parent>", ""))
+                    .getFirst();
+            String expected = name.replaceAll("^troupe-|-(actor|lb|net)$|-", "");
+            try (Stream<Path> folders = Files.list(packages)) {
+                assertThat(folders).as(module).containsExactly(packages.resolve(expected));
             }
         }
     }
