@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 class ControllerRolesTest {
     private static final Pattern ROW = Pattern.compile("^\\| `?([^|`]+)`? \\| `[a-z-]+` `(\\w+)`", Pattern.MULTILINE);
 
-    /** The roles of each controller, by its class in ARCHITECTURE.md. */
+    /** The roles of each controller, by its class in docs/reference/controllers.md. */
     private static final Map<String, List<String>> ROLES = Map.ofEntries(
             Map.entry("DeploymentReconciler", List.of("system:controller:deployment-controller")),
             Map.entry("ReplicaSetReconciler", List.of("system:controller:replicaset-controller")),
@@ -165,12 +165,10 @@ class ControllerRolesTest {
     }
 
     @Test
-    void everyControllerOfTheArchitectureHasARole() throws IOException {
-        String table = Files.readString(Path.of("../ARCHITECTURE.md"));
-        Set<String> controllers = ROW.matcher(table.substring(table.indexOf("## The controllers")))
-                .results()
-                .map(row -> row.group(2))
-                .collect(Collectors.toCollection(TreeSet::new));
+    void everyControllerOfTheManualHasARole() throws IOException {
+        String table = Files.readString(Path.of("../docs/reference/controllers.md"));
+        Set<String> controllers =
+                ROW.matcher(table).results().map(row -> row.group(2)).collect(Collectors.toCollection(TreeSet::new));
         assertThat(controllers).isEqualTo(new TreeSet<>(ROLES.keySet()));
         Set<String> roles = DefaultRoles.all().keySet().stream()
                 .filter(key -> key.resource().equals(Resources.CLUSTER_ROLES))

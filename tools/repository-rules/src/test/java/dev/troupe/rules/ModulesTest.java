@@ -19,7 +19,7 @@ class ModulesTest {
 
     ModulesTest() throws IOException {
         String page = Files.readString(ROOT.resolve("ARCHITECTURE.md"));
-        table = page.substring(page.indexOf("## The modules"), page.indexOf("## The controllers"));
+        table = page.substring(page.indexOf("## The modules"), page.indexOf("## How objects change"));
     }
 
     @Test
