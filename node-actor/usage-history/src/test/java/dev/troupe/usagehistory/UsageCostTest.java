@@ -10,22 +10,19 @@ import dev.troupe.node.usage.Counters;
 import dev.troupe.node.usage.RunningContainer;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.UsageQuery;
-import dev.troupe.testkit.OwnHeap;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The memory and the files for recording 100 pods. {@code -Dtroupe.usage.hours=170} prints those of a whole week. */
+/** The memory that an hour of recording 100 pods allocates. */
 @Tag("thorough")
 final class UsageCostTest {
     private static final int PODS = 100;
@@ -45,8 +42,7 @@ final class UsageCostTest {
         PodPaths paths = new PodPaths(state, state);
         UsageRecorder recorder =
                 new UsageRecorder("here", paths, new JvmMeter(new ControlGroupReader(state), (_, _, _) -> {}), Map::of);
-        int readings = Integer.getInteger("troupe.usage.hours", 1) * 360;
-        long heap = OwnHeap.liveBytes();
+        int readings = 360;
         long allocated = thread.getCurrentThreadAllocatedBytes();
         for (long n = 0; n < readings; n++) {
             Instant at = UsageSamplerTest.START.plusSeconds(n * 10);
@@ -57,16 +53,7 @@ final class UsageCostTest {
             recorder.record(at, running, counters, counters.get("id0"));
         }
         long garbage = (thread.getCurrentThreadAllocatedBytes() - allocated) / readings;
-        long kept = OwnHeap.liveBytes() - heap;
         long end = UsageSamplerTest.START.getEpochSecond() + readings * 10L;
-        try (Stream<Path> files = Files.list(paths.usage())) {
-            System.out.printf(
-                    "%d readings: %d KiB kept, %d KiB allocated for each, %d KiB of files%n",
-                    readings,
-                    kept / 1024,
-                    garbage / 1024,
-                    files.mapToLong(file -> file.toFile().length()).sum() / 1024);
-        }
         UsageQuery lastHour = new UsageQuery(end - 3600, end, 10, "shop", 0, Set.of("Deployment/web-0"));
         assertThat(recorder.read(lastHour).size()).isEqualTo(10 * 360);
         assertThat(garbage).isLessThan(20 * MIB);
