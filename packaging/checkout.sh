@@ -24,8 +24,6 @@ nsenter util-linux util-linux
 kill procps util-linux
 sysctl procps procps-ng
 catatonit catatonit catatonit'
-wireguard_programs='wg wireguard-tools wireguard-tools
-wireguard-go wireguard-go wireguard-go'
 recommended_programs='modprobe kmod kmod
 mkfs.ext4 e2fsprogs e2fsprogs
 mkfs.btrfs btrfs-progs btrfs-progs
@@ -159,8 +157,6 @@ make_cache() {
 run_benchmark() {
   require "$runtime_programs"
   [ "${1:-}" != overlay ] || require 'iperf3 iperf3 iperf3'
-  [ "${1:-}" != encryption ] || require "iperf3 iperf3 iperf3
-$wireguard_programs"
   [ "${1:-}" != backup ] || require 'restic restic restic'
   [ "${1:-}" != crowd ] || require 'curl curl curl'
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
@@ -176,7 +172,6 @@ h2load nghttp2-client nghttp2' install_without_services
 
 exec_benchmark() {
   prepare dev.troupe.benchmarks.Main ":$program/consistency-tests:$program/benchmarks"
-  [ "${1:-}" != flow-control ] || java=("${java[@]/TieredStopAtLevel=1/TieredStopAtLevel=4}") # it measures code in this JVM
   # It builds an image in memory, whose PostgreSQL knows only one time zone.
   [ "${1:-}" != operations ] || { java=("${java[@]/-Xmx256m/-Xmx1g}") && export TZ=UTC; }
   exec "${java[@]}" "$@"

@@ -11,7 +11,8 @@ default_test_programs="${runtime_programs:?}
 ${recommended_programs:?}
 ${image_programs:?}"
 other_test_programs="${package_programs:?}
-${wireguard_programs:?}
+wg wireguard-tools wireguard-tools
+wireguard-go wireguard-go wireguard-go
 npm npm nodejs-npm
 strace strace strace
 restic restic restic

@@ -53,11 +53,6 @@ public record LocalNetwork(
         this(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, false, List.of());
     }
 
-    /** The same with or without encryption. */
-    public LocalNetwork encrypted(boolean on) {
-        return new LocalNetwork(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, on, disabled);
-    }
-
     /** The same with another VTEP. */
     public LocalNetwork by(String otherVtep) {
         return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6, encrypt, disabled);

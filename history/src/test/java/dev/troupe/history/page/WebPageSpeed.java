@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the web page with 5,000 pods. Not one of the usual tests, since its figures depend on what else the machine does.
- * The history is in memory: {@code ./troupe bench replay} measures a real one.
+ * The history is in memory.
  */
 class WebPageSpeed extends PageInBrowser {
     private static final int PODS = 5000;

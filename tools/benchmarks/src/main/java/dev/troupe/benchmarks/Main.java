@@ -1,10 +1,7 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.api.Failures;
-import dev.troupe.apiserver.flowcontrol.FlowControlBenchmark;
 import dev.troupe.benchmarks.operations.OperationsBenchmark;
-import dev.troupe.logarchive.LogSearchBenchmark;
-import dev.troupe.usagehistory.UsageBenchmark;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
@@ -19,45 +16,24 @@ import picocli.CommandLine.Command;
             ApiBenchmark.class,
             CompareBenchmark.class,
             DifferencesBenchmark.class,
-            WatchBenchmark.class,
-            ReplayBenchmark.class,
-            RecoveryBenchmark.class,
             ScaleBenchmark.class,
             KillBenchmark.class,
-            JobsBenchmark.class,
-            DaemonSetsBenchmark.class,
-            QuotasBenchmark.class,
-            ClaimsBenchmark.class,
             RolloutBenchmark.class,
-            PlanBenchmark.class,
-            CustomResourcesBenchmark.class,
-            VolumesBenchmark.class,
             JvmsBenchmark.class,
             VolumePoolBenchmark.class,
             StreamsBenchmark.class,
             BackupBenchmark.class,
             ServicesBenchmark.class,
             DnsBenchmark.class,
-            PastBenchmark.class,
-            CausesBenchmark.class,
-            CompactionBenchmark.class,
-            SoakBenchmark.class,
             OperationsBenchmark.class,
             ChaosBenchmark.class,
             OverlayBenchmark.class,
-            EncryptionBenchmark.class,
-            FamiliesBenchmark.class,
             StartBenchmark.class,
             UpBenchmark.class,
             JUnitBenchmark.class,
             IngressBenchmark.class,
             MemoryBenchmark.class,
-            MetricsBenchmark.class,
-            CrowdBenchmark.class,
-            AuthorizationBenchmark.class,
-            FlowControlBenchmark.class,
-            UsageBenchmark.class,
-            LogSearchBenchmark.class
+            CrowdBenchmark.class
         })
 public final class Main implements Runnable {
     private static final int CLEANUP_MINUTES = 2;

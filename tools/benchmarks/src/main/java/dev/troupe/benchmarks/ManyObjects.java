@@ -77,6 +77,6 @@ final class ManyObjects {
 
     private static String pod(String name) {
         return """
-                {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":%s}""".formatted(name, Objects.simulated("Always"));
+                {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s"},"spec":%s}""".formatted(name, Objects.simulated());
     }
 }

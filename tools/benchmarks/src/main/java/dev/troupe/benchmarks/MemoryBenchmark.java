@@ -1,18 +1,23 @@
 package dev.troupe.benchmarks;
 
 import dev.troupe.benchmarks.client.ApiClient;
+import dev.troupe.benchmarks.client.Watch;
 import dev.troupe.benchmarks.cluster.BenchCluster;
+import dev.troupe.benchmarks.measure.Latencies;
+import dev.troupe.benchmarks.measure.Load;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.benchmarks.measure.Part;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The resources that a node needs when idle, and its memory after the loads of the benchmarks {@code api} and
- * {@code watch}.
+ * The resources that a node needs when idle, and its memory after the load of the benchmark {@code api} and
+ * a watch.
  *
  * <p>Memory is resident memory: for the JVM, its RSS. PostgreSQL has several processes with common buffers, which a sum
  * of their RSS would count several times, so the sum of their PSS is used. Both sums are printed.
@@ -26,6 +31,7 @@ final class MemoryBenchmark implements Callable<Integer> {
     private static final int PERCENT = 100;
     private static final int WATCHED = 1000;
     private static final int WATCH_CALLERS = 16;
+    private static final long WATCH_TIMEOUT_MILLIS = 30_000;
 
     @Mixin
     private BenchmarkOptions target = new BenchmarkOptions();
@@ -47,11 +53,28 @@ final class MemoryBenchmark implements Callable<Integer> {
             System.out.println("memory load: api n=" + count + " c=" + callers + ' '
                     + ApiBenchmark.crud(client, cluster.processes(), count, callers)
                             .line());
-            System.out.println("memory load: watch n=" + WATCHED + " c=" + WATCH_CALLERS + ' '
-                    + WatchBenchmark.round(client, WATCHED, WATCH_CALLERS));
+            System.out.println("memory load: watch n=" + WATCHED + " c=" + WATCH_CALLERS + ' ' + watch(client));
             System.out.println("memory after the loads " + memory(cluster.processes()));
         }
         return 0;
+    }
+
+    /** Creates objects while another connection watches them, and deletes them. Returns the figures. */
+    private static String watch(ApiClient client) throws Exception {
+        String prefix = Objects.prefix();
+        Map<String, Long> begun = new ConcurrentHashMap<>();
+        Latencies events = new Latencies();
+        try (Watch watch = Watch.open(client, Objects.MAPS, (name, line) -> name.startsWith(prefix))) {
+            Load.Result create = Load.run(WATCHED, WATCH_CALLERS, i -> {
+                begun.put(prefix + i, System.nanoTime());
+                client.create(Objects.MAPS, Objects.map(prefix + i));
+            });
+            for (Map.Entry<String, Long> request : begun.entrySet()) {
+                events.add(watch.await(request.getKey(), WATCH_TIMEOUT_MILLIS) - request.getValue());
+            }
+            Load.run(WATCHED, WATCH_CALLERS, i -> client.delete(Objects.MAPS + '/' + prefix + i));
+            return create.line("create") + ' ' + events.line("requestToEvent");
+        }
     }
 
     private String idle(BenchCluster cluster) throws Exception {

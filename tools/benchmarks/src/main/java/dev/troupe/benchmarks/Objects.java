@@ -31,11 +31,6 @@ final class Objects {
                 "imagePullPolicy":"IfNotPresent","command":["sleep","3600"]}]}}""".formatted(name, image);
     }
 
-    /** The same with the volume of its ServiceAccount's token. */
-    static String podWithToken(String name, String image) {
-        return pod(name, image).replace("\"automountServiceAccountToken\":false,", "");
-    }
-
     /** The same on a given node. */
     static String podOn(String node, String name, String image) {
         return pod(name, image).replaceFirst("\"spec\":\\{", "\"spec\":{\"nodeName\":\"" + node + "\",");
@@ -49,10 +44,10 @@ final class Objects {
     }
 
     /** The specification of a pod for simulated nodes, which need no image. */
-    static String simulated(String restartPolicy) {
+    static String simulated() {
         return """
-                {"nodeSelector":{"%s":"%s"},"restartPolicy":"%s","automountServiceAccountToken":false,\
-                "containers":[{"name":"main","image":"none"}]}""".formatted(SimulatedNodes.LABEL, SimulatedNodes.VALUE, restartPolicy);
+                {"nodeSelector":{"%s":"%s"},"restartPolicy":"Always","automountServiceAccountToken":false,\
+                "containers":[{"name":"main","image":"none"}]}""".formatted(SimulatedNodes.LABEL, SimulatedNodes.VALUE);
     }
 
     /** A Deployment of pods that do nothing and end at once when they are deleted. */

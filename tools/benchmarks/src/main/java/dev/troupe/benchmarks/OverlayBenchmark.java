@@ -62,8 +62,8 @@ final class OverlayBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    /** Creates one on each node; returns their addresses when they run. */
-    static List<List<String>> pods(BenchCluster cluster) throws Exception {
+    /** Creates a pod on each node, and returns their addresses when they run. */
+    private static List<List<String>> pods(BenchCluster cluster) throws Exception {
         ApiClient client = cluster.client();
         client.ensure("/api/v1/namespaces", Objects.namespace());
         List<List<String>> addresses = new ArrayList<>();

@@ -46,8 +46,7 @@ class ModulesTest {
 
     @Test
     void aPackageIsNamedLikeItsModule() throws IOException {
-        // A benchmark may lie in the package that it measures.
-        String pattern = "<module>(?!tools/benchmarks<|examples/)(.+)</module>";
+        String pattern = "<module>(?!examples/)(.+)</module>";
         for (String module : found(pattern, Files.readString(ROOT.resolve("pom.xml")))) {
             Path packages = ROOT.resolve(module).resolve("src/main/java/dev/troupe");
             if (!Files.exists(packages)) {

@@ -93,11 +93,6 @@ public final class ApiClient {
         return send(request("POST", path).body(JSON, json));
     }
 
-    /** Sends a request without a body and without a timeout. */
-    public String post(String path) throws IOException, InterruptedException {
-        return send(request("POST", path).withoutTimeout());
-    }
-
     /** @param json a merge patch */
     public String patch(String path, String json) throws IOException, InterruptedException {
         return send(request("PATCH", path).body(RestRequest.MERGE_PATCH, json));

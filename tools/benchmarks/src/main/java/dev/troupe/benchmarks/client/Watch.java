@@ -1,8 +1,6 @@
 package dev.troupe.benchmarks.client;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -12,7 +10,6 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,35 +47,6 @@ public final class Watch implements AutoCloseable {
         Watch watch = new Watch(response.body(), wanted);
         Thread.ofPlatform().daemon().name("watch").start(watch::read);
         return watch;
-    }
-
-    /** As {@link #open}, with events in protobuf; {@code wanted} receives the name of an object. */
-    public static Watch openProtobuf(ApiClient client, String path, Predicate<String> wanted)
-            throws IOException, InterruptedException {
-        String revision = ApiClient.revision(client.get(path + "?limit=1"));
-        HttpResponse<InputStream> response = client.accepting(ProtobufFrames.MEDIA_TYPE).stream(
-                path + "?watch=1&timeoutSeconds=3600&resourceVersion=" + revision);
-        if (response.statusCode() >= FIRST_FAILURE) {
-            throw new IOException("the watch was refused: HTTP " + response.statusCode());
-        }
-        Watch watch = new Watch(response.body(), (name, none) -> wanted.test(name));
-        Thread.ofPlatform().daemon().name("watch").start(watch::readFrames);
-        return watch;
-    }
-
-    private void readFrames() {
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(events))) {
-            while (true) {
-                byte[] frame = in.readNBytes(in.readInt());
-                long now = System.nanoTime();
-                String name = ProtobufFrames.name(frame);
-                if (wanted.test(name, "")) {
-                    seen(name, now);
-                }
-            }
-        } catch (IOException closed) {
-            return;
-        }
     }
 
     private void seen(String name, long atNanos) {

@@ -13,8 +13,6 @@ import dev.troupe.host.process.ProcessExit;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
 import dev.troupe.node.image.SmallImages;
-import dev.troupe.pki.NodeIdentity;
-import dev.troupe.pki.Pki;
 import dev.troupe.protocol.history.JournalMembers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,11 +20,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +39,6 @@ public final class BenchCluster implements AutoCloseable {
     private final LocalCluster cluster;
     private final boolean ours;
     private final int nodes;
-    private String runtime = "containerd";
     private LocalNetwork network = LocalNetwork.USUAL;
 
     private BenchCluster(ClusterDirectory directory, boolean ours, int nodes) {
@@ -86,15 +80,6 @@ public final class BenchCluster implements AutoCloseable {
         return made;
     }
 
-    /** Creates a cluster of one node whose pods are simulated. */
-    public static BenchCluster openSimulated() throws IOException {
-        BenchCluster made = new BenchCluster(freshDirectory(), true, 1);
-        System.err.println("bench: starting an isolated cluster in " + made.directory.root());
-        made.runtime = "simulated";
-        made.up();
-        return made;
-    }
-
     /** Starts the nodes that do not run, and returns when all nodes are Ready. */
     public void up() {
         upWith(LocalNetwork.USUAL.vtep());
@@ -102,7 +87,7 @@ public final class BenchCluster implements AutoCloseable {
 
     /** As {@link #up()}; the started nodes use this VTEP. */
     public void upWith(String vtep) {
-        cluster.up(new LocalCluster.Spec(nodes, nodes, "embedded", runtime, true, network.by(vtep)));
+        cluster.up(new LocalCluster.Spec(nodes, nodes, "embedded", "containerd", true, network.by(vtep)));
     }
 
     /**
@@ -261,16 +246,6 @@ public final class BenchCluster implements AutoCloseable {
     /** Where the node keeps its database, images and containers. */
     public Path data() {
         return directory.data(cluster.nodes().getFirst().name());
-    }
-
-    /** Gives the API a new certificate, with one more name. The node reads it while it runs. */
-    public void renewCertificate(String name) throws IOException {
-        Set<String> names = new HashSet<>(
-                NodeIdentity.alternativeNames(Pki.open(directory.pki(), List.of(), List.of(), Instant.now())
-                        .server()
-                        .certificate()));
-        names.add(name);
-        Pki.open(directory.pki(), List.of(), names, Instant.now());
     }
 
     /** Imports the image of the pods into the node's runtime. */

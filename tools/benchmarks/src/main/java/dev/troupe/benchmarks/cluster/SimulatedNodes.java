@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Nodes that exist only in the API. Their pods run, or succeed, as soon as they are bound, by one request for each: so a
+ * Nodes that exist only in the API. Their pods run as soon as they are bound, by one request for each: so a
  * cluster has many nodes and pods without machines and containers.
  */
 public final class SimulatedNodes implements AutoCloseable {
@@ -64,12 +64,12 @@ public final class SimulatedNodes implements AutoCloseable {
                 "conditions":[{"type":"Ready","status":"True","reason":"Simulated"}]}}""".formatted(name, LABEL, VALUE, "{\"cpu\":\"1000\",\"memory\":\"1Ti\",\"pods\":\"100000\"}");
     }
 
-    /** Waits until this many pods have run or ended since the nodes exist. */
+    /** Waits until this many pods have started since the nodes were created. */
     public void awaitRun(int count, long timeoutMillis) throws InterruptedException {
         bound.awaitCount(count, timeoutMillis);
     }
 
-    /** Does an agent's work; returns whether the pod runs or has ended. */
+    /** Does an agent's work; returns whether the pod runs. */
     private boolean event(String line) {
         JsonNode pod = Json.read(line).path("object");
         JsonNode metadata = pod.path("metadata");
@@ -103,33 +103,22 @@ public final class SimulatedNodes implements AutoCloseable {
         });
     }
 
-    /** Pods that may not be restarted have ended, others run. */
     private static ObjectNode status(JsonNode pod) {
-        boolean ends = pod.at("/spec/restartPolicy").asText().equals("Never");
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        ObjectNode status = Json.object().put("phase", ends ? "Succeeded" : "Running");
+        ObjectNode status = Json.object().put("phase", "Running");
         status.putArray("conditions")
                 .addObject()
                 .put("type", "Ready")
-                .put("status", ends ? "False" : "True")
+                .put("status", "True")
                 .put("lastTransitionTime", now);
         ObjectNode container = status.putArray("containerStatuses").addObject();
         container
                 .put("name", pod.at("/spec/containers/0/name").asText())
                 .put("image", "none")
                 .put("imageID", "")
-                .put("ready", !ends)
+                .put("ready", true)
                 .put("restartCount", 0);
-        ObjectNode state = container.putObject("state");
-        if (ends) {
-            state.putObject("terminated")
-                    .put("exitCode", 0)
-                    .put("reason", "Completed")
-                    .put("startedAt", now)
-                    .put("finishedAt", now);
-        } else {
-            state.putObject("running").put("startedAt", now);
-        }
+        container.putObject("state").putObject("running").put("startedAt", now);
         return status;
     }
 

@@ -50,11 +50,6 @@ public final class Iperf implements AutoCloseable {
         throw new IOException("iperf3 does not listen: " + all);
     }
 
-    /** The same server at another of its addresses. Closing one closes both. */
-    public Iperf at(String otherAddress) {
-        return new Iperf(server, otherAddress, clients);
-    }
-
     private static void drain(BufferedReader said) {
         try {
             said.lines().forEach(line -> {});

@@ -13,7 +13,6 @@ import java.util.List;
 public final class HandMadeOverlay implements AutoCloseable {
     private static final String BETWEEN = "tb-between";
     private static final int MTU_BYTES = 1450;
-    private static final int WIREGUARD_MTU_BYTES = 1420;
 
     private HandMadeOverlay() {}
 
@@ -56,50 +55,6 @@ public final class HandMadeOverlay implements AutoCloseable {
         return "10.214." + number + ".2";
     }
 
-    /**
-     * Routes between the pods through plain WireGuard in place of VXLAN, with wg-quick's MTU: the kernel's, or else
-     * wireguard-go, as a node chooses. Returns which.
-     */
-    public String usePlainWireGuard() throws IOException {
-        List<String> keys = List.of(Subprocess.output("wg", "genkey"), Subprocess.output("wg", "genkey"));
-        boolean kernel = true;
-        for (int number = 1; number <= 2; number++) {
-            int other = 3 - number;
-            String device = tunnel(number);
-            kernel = Subprocess.run("ip", "-n", node(number), "link", "add", device, "type", "wireguard")
-                    .ok();
-            if (!kernel) {
-                Subprocess.output("ip", "netns", "exec", node(number), "wireguard-go", device);
-            }
-            String peer = Subprocess.output(List.of("wg", "pubkey"), keys.get(other - 1))
-                    .strip();
-            Subprocess.output(
-                    List.of("ip", "netns", "exec", node(number), "wg", "setconf", device, "/dev/stdin"),
-                    """
-                    [Interface]
-                    PrivateKey = %1$s
-                    ListenPort = 51820
-                    [Peer]
-                    PublicKey = %2$s
-                    Endpoint = 10.213.240.%3$d:51820
-                    AllowedIPs = 10.214.%3$d.0/24
-                    """.formatted(keys.get(number - 1).strip(), peer, other));
-            Subprocess.output(List.of("ip", "-n", node(number), "-batch", "-"), """
-                    link delete vx
-                    link set %1$s mtu %3$d up
-                    route add 10.214.%2$d.0/24 dev %1$s
-                    """.formatted(
-                            device, other, WIREGUARD_MTU_BYTES));
-            Subprocess.output(
-                    "ip", "-n", pod(number), "link", "set", "eth0", "mtu", Integer.toString(WIREGUARD_MTU_BYTES));
-        }
-        return kernel ? "kernel" : "wireguard-go";
-    }
-
-    private static String tunnel(int number) {
-        return "tb-wg-" + number;
-    }
-
     private static void node(int number, int other) throws IOException {
         Subprocess.output(List.of("ip", "netns", "add", node(number)), "");
         Subprocess.output(List.of("ip", "netns", "add", pod(number)), "");
@@ -139,8 +94,6 @@ public final class HandMadeOverlay implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (int number = 1; number <= 2; number++) {
-            // wireguard-go ends with its device, and would keep the namespace alive.
-            Subprocess.run("ip", "-n", node(number), "link", "delete", tunnel(number));
             for (String namespace : List.of(pod(number), node(number))) {
                 if (Files.exists(Path.of("/run/netns", namespace))) {
                     Subprocess.output(List.of("ip", "netns", "delete", namespace), "");
