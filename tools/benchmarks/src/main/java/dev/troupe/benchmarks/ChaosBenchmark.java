@@ -12,8 +12,7 @@ import picocli.CommandLine.Option;
 /** Simulates failures in a cluster for a long time; the exit code is 1 after a violation. */
 @Command(
         name = "chaos",
-        description = "Simulates failures in a new cluster while clients work, and checks what they saw.",
-        mixinStandardHelpOptions = true)
+        description = "Simulates failures in a new cluster while clients work, and checks what they saw.")
 final class ChaosBenchmark implements Callable<Integer> {
     @Option(names = "--minutes", defaultValue = "10", description = "The duration. Default: ${DEFAULT-VALUE}.")
     private int minutes;

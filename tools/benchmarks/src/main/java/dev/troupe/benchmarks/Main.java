@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
         name = "bench",
         description = "Measures a cluster; each benchmark prints one line of figures.",
         mixinStandardHelpOptions = true,
+        scope = CommandLine.ScopeType.INHERIT,
         subcommands = {
             ApiBenchmark.class,
             CompareBenchmark.class,

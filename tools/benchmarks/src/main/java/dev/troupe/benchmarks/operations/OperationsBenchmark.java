@@ -31,8 +31,7 @@ import picocli.CommandLine.Option;
 /** {@code ./troupe bench operations}. The exit code is 1 if a step cannot be completed. */
 @Command(
         name = "operations",
-        description = "Shows what the users of a site and a database see while three control nodes are operated.",
-        mixinStandardHelpOptions = true)
+        description = "Shows what the users of a site and a database see while three control nodes are operated.")
 public final class OperationsBenchmark implements Callable<Integer> {
     private static final String ROW =
             "| %-16s | %-4s | %-6s | %-4s | %-17s | %-17s | %-17s | %-17s | %-17s | %-21s | %-4s | %s |%n";
