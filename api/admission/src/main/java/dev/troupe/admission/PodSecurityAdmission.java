@@ -85,7 +85,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
                 && concerns(request.key().resource(), request.subresource());
     }
 
-    /** Whether it looks at creations and updates of this. */
+    /** Returns whether creations and updates of this resource are checked. */
     public static boolean concerns(String resource, String subresource) {
         return (resource.equals(Resources.PODS) || TEMPLATES.containsKey(resource)) && PARTS.contains(subresource);
     }

@@ -140,7 +140,7 @@ public final class ServerFixture implements AutoCloseable {
                 LimitTiming.USUAL);
     }
 
-    /** A server whose connections and requests age only by this clock, at which it looks often. */
+    /** A server whose connections and requests age only by this clock, which it polls often. */
     static ServerFixture timedBy(LongSupplier nanos, UnaryOperator<Config> change) throws Exception {
         InstantSource clock = InstantSource.system();
         return new ServerFixture(

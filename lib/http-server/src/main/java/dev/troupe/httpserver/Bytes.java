@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A memory limit that several requests share. */
 public final class Bytes {
-    private final long most;
+    private final long limit;
     private final AtomicLong taken = new AtomicLong();
 
-    /** @param most how many may be reserved at the same time */
-    public Bytes(long most) {
-        this.most = most;
+    /** @param limit how many bytes may be reserved at the same time */
+    public Bytes(long limit) {
+        this.limit = limit;
     }
 
     /**
@@ -18,7 +18,7 @@ public final class Bytes {
     public boolean take(long count) {
         while (true) {
             long before = taken.get();
-            if (before > 0 && before + count > most) {
+            if (before > 0 && before + count > limit) {
                 return false;
             }
             if (taken.compareAndSet(before, before + count)) {

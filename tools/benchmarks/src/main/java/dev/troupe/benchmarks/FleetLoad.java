@@ -24,8 +24,8 @@ final class FleetLoad {
     private static final int DEPLOYMENTS_AT_ONCE = 10;
     private static final int STARTING_PODS = 300;
     private static final Duration PACE = Duration.ofMillis(250);
-    private static final Duration LOOKS = Duration.ofSeconds(2);
-    private static final Duration QUICK_LOOKS = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(20);
 
     private final ApiClient client;
     private final Fleet fleet;
@@ -73,8 +73,8 @@ final class FleetLoad {
 
     /** Asks the workers first, which costs the control node nothing. */
     void awaitPods() throws IOException, InterruptedException {
-        Waiting.until("containers", pods, LOOKS, fleet::containers);
-        Waiting.until("Ready pods", pods, LOOKS, this::readyPods);
+        Waiting.until("containers", pods, POLL_INTERVAL, fleet::containers);
+        Waiting.until("Ready pods", pods, POLL_INTERVAL, this::readyPods);
     }
 
     private long readyPods() throws IOException, InterruptedException {
@@ -90,7 +90,8 @@ final class FleetLoad {
         changes++;
         String changed = client.patch(SLICES + '/' + CHANGED.name(), "{\"endpoints\":[" + endpoints() + "]}");
         long revision = Long.parseLong(ApiClient.revision(changed));
-        Waiting.until("workers with the change", fleet.size(), QUICK_LOOKS, () -> fleet.having(CHANGED, revision));
+        Waiting.until(
+                "workers with the change", fleet.size(), QUICK_POLL_INTERVAL, () -> fleet.having(CHANGED, revision));
     }
 
     private String endpoints() {

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 final class Herds {
     private static final String WORKERS = "/api/v1/nodes?labelSelector=" + Fleet.LABEL;
     private static final long TIMEOUT_MILLIS = 300_000;
-    private static final Duration LOOKS = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** A wrong verdict can come some seconds after the last worker is back. */
     private static final Duration AFTERMATH = Duration.ofSeconds(10);
@@ -50,12 +50,12 @@ final class Herds {
         String address = cluster.nodeAddresses().getFirst();
         cluster.killFirstNode();
         CompletableFuture<Void> starting = CompletableFuture.runAsync(cluster::up);
-        Waiting.until("open ports of the API", 1, LOOKS, () -> openPorts(address));
+        Waiting.until("open ports of the API", 1, POLL_INTERVAL, () -> openPorts(address));
         double open = Waiting.secondsSince(begin);
         try (Bystander bystander = bystander()) {
             starting.join();
             double ready = Waiting.secondsSince(begin);
-            Waiting.until("workers with a change", 1, LOOKS, this::reachesAll);
+            Waiting.until("workers with a change", 1, POLL_INTERVAL, this::reachesAll);
             double back = Waiting.secondsSince(begin);
             Thread.sleep(AFTERMATH);
             print(

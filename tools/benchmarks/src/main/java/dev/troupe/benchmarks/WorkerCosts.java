@@ -19,7 +19,7 @@ final class WorkerCosts {
     private static final int CHANGES = 20;
     private static final double KIB = 1024;
     private static final double MICROS_A_MILLI = 1000;
-    private static final Duration LOOKS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** For the writes and the compilations that follow a load. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -67,7 +67,7 @@ final class WorkerCosts {
         long residentBefore = node.residentKib(Part.JVM);
         long begin = System.nanoTime();
         fleet.growTo(workers);
-        Waiting.until("registered workers", workers, LOOKS, fleet::registered);
+        Waiting.until("registered workers", workers, POLL_INTERVAL, fleet::registered);
         double seconds = Waiting.secondsSince(begin);
         long heap = LiveHeap.bytes(node.jvm());
         print(

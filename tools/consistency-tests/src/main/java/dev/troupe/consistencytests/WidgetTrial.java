@@ -66,7 +66,7 @@ final class WidgetTrial implements AutoCloseable {
             if (deletes) {
                 connection.send("DELETE", widgets.collection());
             }
-            List<Violation> violations = look(connection, deletes);
+            List<Violation> violations = findViolations(connection, deletes);
             if (violations.isEmpty() || System.nanoTime() > end) {
                 return violations;
             }
@@ -74,7 +74,7 @@ final class WidgetTrial implements AutoCloseable {
         }
     }
 
-    private List<Violation> look(Connection connection, boolean deletes) throws InterruptedException {
+    private List<Violation> findViolations(Connection connection, boolean deletes) throws InterruptedException {
         JsonNode present = connection.read(widgets.collection()).path("items");
         JsonNode parts = connection.read(widgets.parts()).path("items");
         return deletes && !present.isEmpty()

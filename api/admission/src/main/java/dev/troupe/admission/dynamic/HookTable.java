@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The webhooks and policies of the cluster, as the change feed shows them. Every write looks here, so the answer for
+ * The webhooks and policies of the cluster, as the change feed shows them. Every write consults it, so the answer for
  * each kind of request is kept until a configuration changes.
  */
 public final class HookTable {
@@ -106,7 +106,7 @@ public final class HookTable {
                 .isEmpty();
     }
 
-    /** Costs one look at a map if a request of this kind was seen before. */
+    /** Costs one map lookup if a request of this kind was seen before. */
     Selection select(String resource, String subresource, AdmissionOperation operation) {
         Table current = table;
         Target target = new Target(resource, subresource, operation);

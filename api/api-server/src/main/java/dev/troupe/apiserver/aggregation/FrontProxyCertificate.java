@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class FrontProxyCertificate implements Reconciler<String> {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(FrontProxyCertificate.class), "front-proxy-certificate");
-    private static final Duration LOOK_AGAIN = Duration.ofHours(12);
+    private static final Duration RECHECK_INTERVAL = Duration.ofHours(12);
 
     /** Aggregated API servers watch the ConfigMap. */
     private static final Duration TO_BE_READ = Duration.ofMinutes(2);
@@ -131,7 +131,7 @@ public final class FrontProxyCertificate implements Reconciler<String> {
                     writer.merge(FrontProxy.CONFIG, Json.object().set("data", wanted.path("data"))));
         }
         if (coming == null) {
-            return CompletableFuture.completedFuture(ReconcileResult.again(LOOK_AGAIN));
+            return CompletableFuture.completedFuture(ReconcileResult.again(RECHECK_INTERVAL));
         }
         if (now.isBefore(coming.from())) {
             return CompletableFuture.completedFuture(ReconcileResult.again(Duration.between(now, coming.from())));

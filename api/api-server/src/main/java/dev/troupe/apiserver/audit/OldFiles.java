@@ -32,23 +32,23 @@ final class OldFiles implements RotatingFile.Backups {
     private final Path folder;
     private final String prefix;
     private final String suffix;
-    private final int most;
+    private final int maxFiles;
     private final Duration maxAge;
     private final InstantSource clock;
     private Instant last = Instant.MIN;
 
     /**
      * @param path the current file, absolute
-     * @param most how many old files stay; 0 for all
+     * @param maxFiles how many old files stay; 0 for all
      * @param maxAge how long old files stay; 0 for ever
      */
-    OldFiles(Path path, int most, Duration maxAge, InstantSource clock) {
+    OldFiles(Path path, int maxFiles, Duration maxAge, InstantSource clock) {
         String name = path.getFileName().toString();
         int dot = name.lastIndexOf('.');
         this.folder = path.resolveSibling("");
         this.prefix = (dot < 0 ? name : name.substring(0, dot)) + '-';
         this.suffix = dot < 0 ? "" : name.substring(dot);
-        this.most = most;
+        this.maxFiles = maxFiles;
         this.maxAge = maxAge;
         this.clock = clock;
     }
@@ -76,7 +76,7 @@ final class OldFiles implements RotatingFile.Backups {
     /** Deletes the files that are too old or too many. */
     @Override
     public void clean() {
-        if (most == 0 && maxAge.isZero()) {
+        if (maxFiles == 0 && maxAge.isZero()) {
             return;
         }
         Instant now = clock.instant();
@@ -84,7 +84,7 @@ final class OldFiles implements RotatingFile.Backups {
         try {
             for (Map.Entry<Instant, Path> old : newestFirst().entrySet()) {
                 boolean tooOld = !maxAge.isZero() && old.getKey().isBefore(now.minus(maxAge));
-                if (tooOld || (most > 0 && kept >= most)) {
+                if (tooOld || (maxFiles > 0 && kept >= maxFiles)) {
                     Files.deleteIfExists(old.getValue());
                 } else {
                     kept++;

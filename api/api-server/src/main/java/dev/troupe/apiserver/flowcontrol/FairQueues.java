@@ -32,7 +32,7 @@ final class FairQueues {
     private final Map<Integer, FlowQueue> used = new HashMap<>();
     private final SeatDemand demand = new SeatDemand();
     private QueueSettings settings;
-    private final int mostWide;
+    private final int maxWideRequests;
     private int limit;
     private int wide;
     private final long beganNanos;
@@ -52,13 +52,13 @@ final class FairQueues {
     /**
      * @param clock a monotonic clock in nanoseconds
      * @param limit the number of seats
-     * @param mostWide how many requests with more than one seat may be worked on at the same time; others wait
+     * @param maxWideRequests how many requests with more than one seat may be worked on at the same time; others wait
      */
-    FairQueues(LongSupplier clock, QueueSettings settings, int limit, int mostWide) {
+    FairQueues(LongSupplier clock, QueueSettings settings, int limit, int maxWideRequests) {
         this.clock = clock;
         this.settings = settings;
         this.limit = limit;
-        this.mostWide = mostWide;
+        this.maxWideRequests = maxWideRequests;
         this.beganNanos = clock.getAsLong();
     }
 
@@ -142,7 +142,7 @@ final class FairQueues {
     }
 
     private boolean mayWork(int seats) {
-        return seats == 1 || wide < mostWide || settings.queues() == 0;
+        return seats == 1 || wide < maxWideRequests || settings.queues() == 0;
     }
 
     /** This server has done its work for a request, although the client may still read the response for a long time. */

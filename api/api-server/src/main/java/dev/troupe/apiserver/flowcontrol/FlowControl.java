@@ -120,7 +120,7 @@ public final class FlowControl {
                         requestContext.fail(refusal(level));
                     }
                 },
-                RequestTimeout.mostWait(info, requestContext.query()).toMillis());
+                RequestTimeout.maxWait(info, requestContext.query()).toMillis());
     }
 
     /**

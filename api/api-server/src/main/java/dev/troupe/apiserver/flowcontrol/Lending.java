@@ -16,7 +16,7 @@ final class Lending {
     private record Claim(PriorityLevel level, int least, double target) {
         private double part(double factor) {
             return Math.clamp(
-                    factor * target, least, Math.max(least, level.seats().most()));
+                    factor * target, least, Math.max(least, level.seats().upperLimit()));
         }
     }
 
@@ -33,20 +33,21 @@ final class Lending {
             all += seats.nominal();
             left += seats.nominal();
             if (level.exempt()) {
-                left -= Math.max(seats.least(), demand.most());
+                left -= Math.max(seats.lowerLimit(), demand.peak());
             } else {
-                int least = Math.max(seats.least(), Math.min(seats.nominal(), demand.most()));
+                int least = Math.max(seats.lowerLimit(), Math.min(seats.nominal(), demand.peak()));
                 claims.add(new Claim(level, least, Math.max(SMALLEST_TARGET, Math.max(least, demand.smoothed()))));
             }
         }
-        int guaranteed =
-                claims.stream().mapToInt(claim -> claim.level().seats().least()).sum();
+        int guaranteed = claims.stream()
+                .mapToInt(claim -> claim.level().seats().lowerLimit())
+                .sum();
         int needed = claims.stream().mapToInt(Claim::least).sum();
         if (left <= needed) {
             // Requests without limits take so much that the others do not even get what they need.
             double part = needed == guaranteed ? 0 : Math.max(0, (double) (left - guaranteed) / (needed - guaranteed));
             for (Claim claim : claims) {
-                int least = claim.level().seats().least();
+                int least = claim.level().seats().lowerLimit();
                 claim.level().queues().limit((int) Math.round(least + part * (claim.least() - least)));
             }
             return;

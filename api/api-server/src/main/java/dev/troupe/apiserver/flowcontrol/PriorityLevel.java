@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param uid encoded for headers; empty if the object does not exist
  * @param exempt whether its requests never wait
  * @param seats the nominal number, and its range when levels lend seats to each other
- * @param maxWidth the most seats that one request may take
+ * @param maxWidth the maximum number of seats that one request may take
  * @param queues are kept when the configuration changes
  */
 record PriorityLevel(
@@ -25,7 +25,7 @@ record PriorityLevel(
         RetryAfter retryAfter) {
     private static final double PERCENT = 100;
 
-    /** The most seats that a request may take in any level. */
+    /** The maximum number of seats that a request may take in any level. */
     private static final int MAX_WIDTH = 10;
 
     /** The part of a level's seats that one request may take. */
@@ -38,10 +38,10 @@ record PriorityLevel(
     private static final int LISTS_PER_PROCESSOR = 2;
 
     /**
-     * @param least after lending all that it may lend; one seat stays, also on a small server
-     * @param most after borrowing all that it may borrow
+     * @param lowerLimit the seats after lending all that it may lend; one seat stays, also on a small server
+     * @param upperLimit the seats after borrowing all that it may borrow
      */
-    record Seats(int nominal, int least, int most) {}
+    record Seats(int nominal, int lowerLimit, int upperLimit) {}
 
     /** The level's number of shares. */
     static int shares(JsonNode level) {

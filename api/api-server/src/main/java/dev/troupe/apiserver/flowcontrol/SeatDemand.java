@@ -5,20 +5,20 @@ final class SeatDemand {
     private double seconds;
     private double sum;
     private double squares;
-    private int most;
+    private int peak;
     private double smoothed;
 
     /** The part of the former value that remains after each period: half of it after five minutes. */
     private static final double REMAINING = 0.977;
 
     /**
-     * @param most the highest demand of the period
+     * @param peak the highest demand of the period
      * @param smoothed rises at once, and falls slowly
      */
-    record Period(int most, double smoothed) {}
+    record Period(int peak, double smoothed) {}
 
     void add(int seats, double duration) {
-        most = Math.max(most, seats);
+        peak = Math.max(peak, seats);
         seconds += duration;
         sum += seats * duration;
         squares += (double) seats * seats * duration;
@@ -32,11 +32,11 @@ final class SeatDemand {
             double usual = average + deviation;
             smoothed = Math.max(usual, REMAINING * smoothed + (1 - REMAINING) * usual);
         }
-        Period period = new Period(most, smoothed);
+        Period period = new Period(peak, smoothed);
         seconds = 0;
         sum = 0;
         squares = 0;
-        most = present;
+        peak = present;
         return period;
     }
 }

@@ -19,12 +19,12 @@ final class WaitingExchange {
 
     /**
      * @param late ends the wait
-     * @param mostMillis how long it may last
+     * @param timeoutMillis how long the wait may last
      */
-    void begin(Runnable late, long mostMillis) {
+    void begin(Runnable late, long timeoutMillis) {
         since = System.nanoTime();
         requestContext.request().pause();
-        timer = vertx().setTimer(Math.max(1, mostMillis), timer -> late.run());
+        timer = vertx().setTimer(Math.max(1, timeoutMillis), timer -> late.run());
         requestContext.request().response().closeHandler(gone -> late.run());
     }
 

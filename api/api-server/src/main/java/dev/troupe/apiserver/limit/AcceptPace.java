@@ -12,7 +12,7 @@ import java.util.function.BiPredicate;
 /**
  * Passes connections on no faster than the event loops serve them. A TLS handshake takes a loop's time, and a loop serves all
  * sockets that are ready before it does anything else: when a thousand workers connect at once, every other request would wait
- * for all their handshakes. So after a few connections, the next ones wait until a loop has looked at its sockets again.
+ * for all their handshakes. So after a few connections, the next ones wait until a loop has polled its sockets again.
  *
  * <p>Workers and other clients wait apart and take turns, so that neither can keep the other out. In each line the newest goes
  * first, because the oldest may have given up already. Confined to the accepting thread.

@@ -39,14 +39,14 @@ public final class Connections extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(Connections.class);
     private static final FailureLog FAILURES = new FailureLog(LOG, "api-server");
     private static final AttributeKey<Use> USE = AttributeKey.valueOf(Connections.class, "use");
-    private static final long LOOK_MILLIS = 20;
+    private static final long POLL_INTERVAL_MILLIS = 20;
 
     /** For requests that are on their way when the connection should end. */
     private static final long LEAST_DRAIN_MILLIS = 1000;
 
     private static final long SILENCE_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final int most;
+    private final int maxConnections;
     private final long strangerNanos;
     private final long idleNanos;
     private final Predicate<SocketAddress> isWorker;
@@ -61,7 +61,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
      */
     public Connections(LimitSettings settings, Predicate<SocketAddress> isWorker, LongSupplier clock) {
         this.isWorker = isWorker;
-        this.most = settings.connections();
+        this.maxConnections = settings.connections();
         this.strangerNanos = settings.firstRequest().toNanos();
         this.idleNanos = settings.idle().toNanos();
         this.clock = clock;
@@ -156,7 +156,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
         }
         Use leaving = null;
         synchronized (this) {
-            if (open.size() >= most) {
+            if (open.size() >= maxConnections) {
                 leaving = quietest();
                 if (leaving != null && !leaving.known && made.goesBefore(leaving)) {
                     leaving = null; // this one has waited, and must not replace a newer one
@@ -255,7 +255,7 @@ public final class Connections extends ChannelInboundHandlerAdapter {
         }
         here.forEach(use -> use.shutDown(atMost));
         return new CompletableFuture<Void>()
-                .completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(null, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
                 .thenCompose(later -> drain(localAddress, atMost, endNanos));
     }
 

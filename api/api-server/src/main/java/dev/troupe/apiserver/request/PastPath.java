@@ -47,7 +47,7 @@ public record PastPath(String moment, String rest) {
         return PREFIX + revision + (time == null ? "" : "@" + time.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** The request to look at the past, which needs a right of its own. */
+    /** The request to read the past, which needs a right of its own. */
     public RequestInfo request() {
         return new RequestInfo(false, "get", PREFIX + moment + rest, "", "", "", "", "", "");
     }

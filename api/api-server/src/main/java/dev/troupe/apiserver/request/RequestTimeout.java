@@ -22,7 +22,7 @@ public final class RequestTimeout {
     }
 
     /** How long the request may wait for its turn: a quarter of its time limit. */
-    public static Duration mostWait(RequestInfo info, Query query) {
+    public static Duration maxWait(RequestInfo info, Query query) {
         Duration desired = info.mayLast() ? Duration.ZERO : of(query);
         return (desired.isPositive() && desired.compareTo(LONGEST) < 0 ? desired : LONGEST).dividedBy(4);
     }

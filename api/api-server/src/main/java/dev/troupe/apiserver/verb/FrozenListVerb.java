@@ -23,9 +23,9 @@ public final class FrozenListVerb implements AnsweringVerb {
         /**
          * The first objects in key order. Blocks.
          *
-         * @param most 0 for all
+         * @param limit the maximum number of objects, or 0 for all
          */
-        List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long most);
+        List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long limit);
     }
 
     public FrozenListVerb(VerbDependencies dependencies, Source source) {

@@ -149,13 +149,13 @@ public final class ListVerb implements AnsweringVerb {
 
     /** The journal's history is longer than the feed's. */
     private Found past(ListParameters parameters, Selection selection, long revision, @Nullable ContinueToken token) {
-        long most = parameters.limit() == 0 ? 0 : parameters.limit() + 1;
+        long readLimit = parameters.limit() == 0 ? 0 : parameters.limit() + 1;
         try {
             List<StoredObject> objects = PastObjects.read(
                     dependencies.history(),
                     selection.place(),
                     revision,
-                    most,
+                    readLimit,
                     key -> token == null || token.precedes(key));
             return new Found(
                     revision, since(token), objects, token == null ? ContinueToken.UNCOUNTED : token.remaining());

@@ -25,7 +25,7 @@ final class ConvertedChanges implements ChangeFeed.Subscriber {
     private final End end;
     private final Executor workers;
     private final WatchQueue waiting;
-    /** How often changes have arrived since the worker looked; it runs as long as this is not 0. */
+    /** How often changes have arrived since the worker last checked; it runs as long as this is not 0. */
     private final AtomicInteger arrivals = new AtomicInteger();
 
     private volatile boolean ended;

@@ -61,7 +61,7 @@ final class CommonReferences {
         return needs.isNeeded(key);
     }
 
-    /** Brings the log up to date; one look covers all changes since the last. */
+    /** Brings the log up to date; one pass covers all changes since the last. */
     void update() {
         for (String resource : changedResources) {
             feed.list(FeedFilter.of(resource)).objects().forEach(user -> changedUsers.add(user.key()));

@@ -253,7 +253,7 @@ final class OidcTest {
         write("kind: [");
         int before = issuer.fetches.get();
         clock.advance(Duration.ofMinutes(6));
-        await("the next look at the file").atMost(TIMEOUT).until(() -> issuer.fetches.get() > before);
+        await("the next poll of the file").atMost(TIMEOUT).until(() -> issuer.fetches.get() > before);
         assertThat(whoAmI(token("alice")).body()).contains("\"new:alice\"");
         write("{\"apiVersion\":\"apiserver.config.k8s.io/v1\",\"kind\":\"AuthenticationConfiguration\","
                 + "\"anonymous\":{\"enabled\":true,\"conditions\":[{\"path\":\"/livez\"}]}}");

@@ -83,7 +83,7 @@ class FairQueuesTest {
         for (int i = 0; i < 200; i++) {
             list[0].run();
         }
-        int most = 0;
+        int peak = 0;
         for (int modest = 0; modest < 100; modest++) {
             for (int i = 0; i < 50; i++) {
                 next(endings);
@@ -95,10 +95,10 @@ class FairQueuesTest {
             while (request.waited && !begun.get()) {
                 next(endings);
             }
-            most = Math.max(most, lists[0] - before);
+            peak = Math.max(peak, lists[0] - before);
             queues.leave(request);
         }
-        assertThat(most).isLessThanOrEqualTo(1);
+        assertThat(peak).isLessThanOrEqualTo(1);
     }
 
     @Test

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Test;
 class ConnectionsTest {
     private static final String ADDRESS = "192.0.2.10";
     private static final SocketAddress WORKER = new InetSocketAddress("192.0.2.77", 40_000);
-    private static final Duration AT_MOST = Duration.ofSeconds(10);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final AtomicLong clock = new AtomicLong();
-    private final AtomicLong looks = new AtomicLong();
+    private final AtomicLong clockReads = new AtomicLong();
     private final Connections connections = new Connections(
             LimitSettings.from(ConfigFactory.load().getConfig("troupe.api.limits")), WORKER::equals, () -> {
-                looks.incrementAndGet();
+                clockReads.incrementAndGet();
                 return clock.get();
             });
     private final EmbeddedChannel server = new EmbeddedChannel(connections);
@@ -75,11 +75,12 @@ class ConnectionsTest {
         Accepted first = accept(ADDRESS);
         Accepted elsewhere = accept("192.0.2.1");
         nextTurn();
-        CompletableFuture<Void> drained = connections.drain(ADDRESS, AT_MOST).toCompletableFuture();
+        CompletableFuture<Void> drained =
+                connections.drain(ADDRESS, DRAIN_TIMEOUT).toCompletableFuture();
         Accepted meanwhile = accept(ADDRESS);
         first.close();
-        looks.set(0);
-        await("it has looked at the clock again and again").until(() -> looks.get() > 10);
+        clockReads.set(0);
+        await("it has read the clock again and again").until(() -> clockReads.get() > 10);
         assertThat(drained).isNotDone();
         assertThat(meanwhile.isOpen()).isTrue();
         meanwhile.close();
@@ -147,8 +148,9 @@ class ConnectionsTest {
     @Test
     void noConnectionOutlivesItsAddress() {
         Accepted silent = accept(ADDRESS);
-        CompletableFuture<Void> drained = connections.drain(ADDRESS, AT_MOST).toCompletableFuture();
-        clock.addAndGet(AT_MOST.multipliedBy(2).toNanos());
+        CompletableFuture<Void> drained =
+                connections.drain(ADDRESS, DRAIN_TIMEOUT).toCompletableFuture();
+        clock.addAndGet(DRAIN_TIMEOUT.multipliedBy(2).toNanos());
         await().until(drained::isDone);
         assertThat(silent.isOpen()).isFalse();
     }

@@ -72,8 +72,8 @@ final class StreamEndsTest {
         return client;
     }
 
-    private byte[] someBytes(int least, int most) {
-        byte[] bytes = new byte[random.nextInt(least, most)];
+    private byte[] someBytes(int minLength, int maxLength) {
+        byte[] bytes = new byte[random.nextInt(minLength, maxLength)];
         random.nextBytes(bytes);
         return bytes;
     }

@@ -42,11 +42,11 @@ final class HtmlLinksTest {
         byte[] page = PAGE.getBytes(StandardCharsets.UTF_8);
         long seed = Long.getLong("troupe.random.seed", 1);
         Random random = new Random(seed);
-        for (int most : new int[] {page.length, 1, 2, 7, 60}) {
+        for (int maxChunk : new int[] {page.length, 1, 2, 7, 60}) {
             HtmlLinks links = links();
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             for (int at = 0; at < page.length; ) {
-                int length = Math.min(page.length - at, most < 3 ? most : 1 + random.nextInt(most));
+                int length = Math.min(page.length - at, maxChunk < 3 ? maxChunk : 1 + random.nextInt(maxChunk));
                 byte[] chunk = new byte[length];
                 System.arraycopy(page, at, chunk, 0, length);
                 out.writeBytes(links.next(chunk));
@@ -54,7 +54,7 @@ final class HtmlLinksTest {
             }
             out.writeBytes(links.end());
             assertThat(out.toString(StandardCharsets.UTF_8))
-                    .as("at most %d, seed %d", most, seed)
+                    .as("at most %d, seed %d", maxChunk, seed)
                     .isEqualTo(CHANGED);
         }
     }

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 final class ConvertedChangesTest {
-    private static final int MOST = 3;
+    private static final int LIMIT = 3;
 
     private final List<Integer> calls = new ArrayList<>();
     private final List<String> ends = new ArrayList<>();
@@ -27,7 +27,7 @@ final class ConvertedChangesTest {
             UnaryOperator.identity(),
             client,
             new ConvertedChanges.End(failure -> ends.add(failure.toString()), () -> ends.add("late")),
-            MOST,
+            LIMIT,
             work::add);
 
     private final class Counting implements Conversion {
@@ -85,12 +85,12 @@ final class ConvertedChangesTest {
     void endsTheWatchIfTooManyWait() {
         changes.bookmark(0);
         run();
-        for (int i = 1; i <= MOST; i++) {
+        for (int i = 1; i <= LIMIT; i++) {
             changes.changed(change(i));
         }
         run();
         assertThat(ends).isEmpty();
-        for (int i = 1; i <= MOST + 1; i++) {
+        for (int i = 1; i <= LIMIT + 1; i++) {
             changes.changed(change(i));
         }
         run();

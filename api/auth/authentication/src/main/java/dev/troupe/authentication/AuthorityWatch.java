@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class AuthorityWatch {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(AuthorityWatch.class), "certificates");
-    private static final int LOOK_MILLIS = 1000;
+    private static final int POLL_INTERVAL_MILLIS = 1000;
 
     private final Authorities authorities;
     private final RevokedCertificates connections;
@@ -32,10 +32,10 @@ public final class AuthorityWatch {
         this.atStart = authorities.certificates();
     }
 
-    /** Looks once a second, until Vert.x is closed. */
+    /** Polls once a second, until Vert.x is closed. */
     public void follow(Vertx vertx, HttpServer server, HttpServerOptions options) {
         AtomicReference<List<X509Certificate>> known = new AtomicReference<>(atStart);
-        vertx.setPeriodic(LOOK_MILLIS, _ -> {
+        vertx.setPeriodic(POLL_INTERVAL_MILLIS, _ -> {
             List<X509Certificate> now = authorities.certificates();
             List<X509Certificate> before = known.getAndSet(now);
             if (!Set.copyOf(now).equals(Set.copyOf(before))) {

@@ -49,7 +49,7 @@ public final class CertificateSigner implements Reconciler<ResourceKey> {
     /** The signer for users. */
     public static final String CLIENTS = Signer.CLIENT.id();
 
-    private static final Duration LOOK_AGAIN = Duration.ofDays(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
     private final ObjectWriter writer;
     private final Supplier<CertificateAuthority> authority;
@@ -118,7 +118,7 @@ public final class CertificateSigner implements Reconciler<ResourceKey> {
     /** Timers cannot wait for a year. */
     private static Duration wait(Instant now, Instant end) {
         Duration left = Duration.between(now, end);
-        return left.compareTo(LOOK_AGAIN) > 0 ? LOOK_AGAIN : left;
+        return left.compareTo(RECHECK_INTERVAL) > 0 ? RECHECK_INTERVAL : left;
     }
 
     private ObjectNode signed(Signer signer, ObjectNode request, Instant now) {

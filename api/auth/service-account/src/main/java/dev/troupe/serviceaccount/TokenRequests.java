@@ -41,10 +41,10 @@ public final class TokenRequests implements ObjectClient {
 
     /** Threads for half of the cores, while there is work. Flow control limits the number of waiting requests. */
     private static Executor signers() {
-        int most = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        int maxThreads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                most,
-                most,
+                maxThreads,
+                maxThreads,
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(),

@@ -18,7 +18,7 @@ final class YamlSource extends StreamReader {
     private static final int BYTE_ORDER_MARK = 0xfeff;
 
     /**
-     * SnakeYAML looks at all open collections for each token. Levels beyond the usual ones are summed up, and a text
+     * SnakeYAML scans all open collections for each token. Levels beyond the usual ones are summed up, and a text
      * may have some parts of the greatest depth, but not megabytes of them.
      */
     private static final int USUAL_DEPTH = 64;

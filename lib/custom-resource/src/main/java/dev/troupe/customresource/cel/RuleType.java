@@ -116,8 +116,8 @@ final class RuleType {
         if (element == null) {
             return null;
         }
-        long most = (MAX_REQUEST - QUOTES) / (element.minSize + 1);
-        long max = Math.max(0, schema.source().path("maxItems").asLong(most));
+        long fittingElements = (MAX_REQUEST - QUOTES) / (element.minSize + 1);
+        long max = Math.max(0, schema.source().path("maxItems").asLong(fittingElements));
         return new RuleType(ListType.create(element.cel), max, QUOTES, schema, element, Map.of());
     }
 
@@ -128,8 +128,8 @@ final class RuleType {
             return null;
         }
         // Each entry has a key in quotes, a colon and a comma.
-        long most = (MAX_REQUEST - QUOTES) / (element.minSize + 6);
-        long max = Math.max(0, schema.source().path("maxProperties").asLong(most));
+        long fittingElements = (MAX_REQUEST - QUOTES) / (element.minSize + 6);
+        long max = Math.max(0, schema.source().path("maxProperties").asLong(fittingElements));
         return new RuleType(MapType.create(SimpleType.STRING, element.cel), max, QUOTES, schema, element, Map.of());
     }
 

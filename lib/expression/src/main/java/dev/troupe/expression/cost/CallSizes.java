@@ -63,7 +63,8 @@ final class CallSizes {
                 || !(values.get(2) instanceof String replacement)) {
             return 0;
         }
-        double most = values.size() > 3 && values.get(3) instanceof Long limit && limit >= 0 ? limit : SizeRange.LIMIT;
+        double maxReplacements =
+                values.size() > 3 && values.get(3) instanceof Long limit && limit >= 0 ? limit : SizeRange.LIMIT;
         double count = 0;
         if (old.isEmpty()) {
             count = text.length() + 1.0;
@@ -72,6 +73,6 @@ final class CallSizes {
                 count++;
             }
         }
-        return text.length() + Math.min(count, most) * (replacement.length() - old.length());
+        return text.length() + Math.min(count, maxReplacements) * (replacement.length() - old.length());
     }
 }

@@ -45,8 +45,8 @@ public final class CostedProgram {
     public static CostedProgram of(CelAbstractSyntaxTree tree, CelRuntime.Program program) {
         Map<Long, Argument> found = new HashMap<>();
         collect(tree.getExpr(), found);
-        int most = found.keySet().stream().mapToInt(Long::intValue).max().orElse(-1);
-        @Nullable Argument[] arguments = new Argument[most + 1];
+        int highestId = found.keySet().stream().mapToInt(Long::intValue).max().orElse(-1);
+        @Nullable Argument[] arguments = new Argument[highestId + 1];
         found.forEach((id, argument) -> arguments[id.intValue()] = argument);
         return new CostedProgram(program, arguments);
     }

@@ -34,7 +34,7 @@ public record MountPoint(Path path, String type, String source) {
                 .toList();
     }
 
-    /** As {@link Path#toRealPath}, but the path may be missing, and mount points are not looked at: they are no links. */
+    /** As {@link Path#toRealPath}, but the path may be missing, and mount points are not inspected, because they cannot be links. */
     private static Path withoutLinks(Path path, List<MountPoint> mounts) throws IOException {
         Path parent = path.getParent();
         if (parent == null) {

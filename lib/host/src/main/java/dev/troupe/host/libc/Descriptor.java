@@ -84,11 +84,11 @@ public record Descriptor(int number) implements AutoCloseable {
     }
 
     /** The first bytes of a regular file. Fails, and does not wait, if a process has a lease on it. */
-    public byte[] read(int mostBytes) throws IOException {
+    public byte[] read(int maxBytes) throws IOException {
         int opened = Libc.openat(Libc.AT_FDCWD, path().toString(), O_NONBLOCK | Libc.O_CLOEXEC);
         try (Descriptor file = new Descriptor(Libc.check(opened, "open"));
                 Arena memory = Arena.ofConfined()) {
-            MemorySegment buffer = memory.allocate(mostBytes);
+            MemorySegment buffer = memory.allocate(maxBytes);
             long filled = 0;
             int count;
             do {

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * also polls only every 300 ms.
  */
 public final class ProcessExit {
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final long POLL_INTERVAL_NANOS = 5_000_000;
 
     /** Fields of {@code /proc/PID/stat}, counted from the first field after the name. */
     private static final int STATE = 0;
@@ -39,7 +39,7 @@ public final class ProcessExit {
             if (System.nanoTime() > end || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
         return true;
     }

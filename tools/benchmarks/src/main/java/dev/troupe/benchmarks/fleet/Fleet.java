@@ -35,7 +35,7 @@ public final class Fleet implements AutoCloseable {
     /** A start needs the processor that a real worker would have for itself, so only these run at once. */
     private static final int STARTING = 16;
 
-    private static final Duration LOOKS = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** In memory: the agents' files would compete with the journal for the disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -82,7 +82,7 @@ public final class Fleet implements AutoCloseable {
     public void growTo(int workers) throws IOException, InterruptedException {
         sum(Question.EXPECT, Json.object().put("workers", workers));
         for (; joined < workers; joined++) {
-            Waiting.until("registered workers", joined - STARTING, LOOKS, this::registered);
+            Waiting.until("registered workers", joined - STARTING, POLL_INTERVAL, this::registered);
             String name = JoinedWorker.name(joined);
             boolean dies = joined % GROUP < DOOMED_OF_A_GROUP;
             // All connect from the machine's address. A control node knows it as a worker's, as it would know each real

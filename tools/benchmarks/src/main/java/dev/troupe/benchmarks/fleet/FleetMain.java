@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** A JVM of workers. It answers each line of {@link FleetJvm} with a number, and ends with its input. */
 public final class FleetMain {
     /**
-     * One thread for all agents, so that their work cannot starve the leases and the feeds. Their looks at the runtime send
+     * One thread for all agents, so that their work cannot starve the leases and the feeds. Their polls of the runtime send
      * nothing, and are rare here.
      */
     private static final String SETTINGS = """

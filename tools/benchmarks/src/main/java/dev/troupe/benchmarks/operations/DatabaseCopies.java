@@ -44,7 +44,7 @@ record DatabaseCopies(OperatedCluster cluster) {
         OperatedCluster.await("both volumes have a backup", this::hasBackup);
     }
 
-    /** Looks at the target's files, because repeating {@code troupe backup volumes} would load the host. */
+    /** Polls the target's files, because repeating {@code troupe backup volumes} would load the host. */
     private boolean hasBackup() {
         String list = "ls " + TestMachine.SHARED + "/*/volumes-complete | grep -x '[0-9a-f-]*'";
         return cluster.running().shell(list).output().lines().count() >= CLAIMS.size();

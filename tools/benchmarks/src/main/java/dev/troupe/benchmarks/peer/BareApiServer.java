@@ -23,7 +23,7 @@ import java.util.List;
 /** etcd and kube-apiserver on the loopback, as envtest starts them: without controllers, without TLS between them, and without fsync. */
 public final class BareApiServer {
     private static final String HOST = "127.0.0.1";
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path programs;
     private final Path directory;
@@ -88,7 +88,7 @@ public final class BareApiServer {
             Waiting.until(
                     "a ready kube-apiserver",
                     1,
-                    LOOK_EVERY,
+                    POLL_INTERVAL,
                     () -> api.get("/readyz").send().ok() ? 1 : 0);
         }
         return new Cost(
@@ -107,7 +107,7 @@ public final class BareApiServer {
     }
 
     private void awaitListener(int port) throws IOException, InterruptedException {
-        Waiting.until("a listener at port " + port, 1, LOOK_EVERY, () -> {
+        Waiting.until("a listener at port " + port, 1, POLL_INTERVAL, () -> {
             if (!processes.getLast().isAlive()) {
                 throw new IOException("a program has ended: " + Files.readString(directory.resolve("log")));
             }

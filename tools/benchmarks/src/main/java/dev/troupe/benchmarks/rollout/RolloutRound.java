@@ -80,15 +80,15 @@ public final class RolloutRound implements AutoCloseable {
 
     private void podEvent(String line) {
         progress.pod(line);
-        lookAtGoal();
+        checkGoal();
     }
 
     private void sliceEvent(String line) {
         progress.slice(line);
-        lookAtGoal();
+        checkGoal();
     }
 
-    private void lookAtGoal() {
+    private void checkGoal() {
         Goal now = goal;
         if (progress.hasOnly(now.count(), now.version())) {
             now.reachedNanos().complete(System.nanoTime());

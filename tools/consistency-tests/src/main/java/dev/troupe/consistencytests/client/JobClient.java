@@ -64,7 +64,7 @@ public final class JobClient extends Worker {
                     .send("GET", jobs + '/' + name)
                     .filter(Reply::isDone)
                     .map(Reply::json)
-                    .ifPresent(this::look);
+                    .ifPresent(this::checkJob);
         } else {
             Optional<Reply> reply = connection.send("POST", jobs, "application/json", body.apply(name));
             // After a request without an answer, the Job may exist.
@@ -73,7 +73,7 @@ public final class JobClient extends Worker {
         breathe(BREATH_MILLIS);
     }
 
-    private void look(JsonNode object) {
+    private void checkJob(JsonNode object) {
         IndexedJob job = IndexedJob.of(object);
         List<Violation> found = job.check(completed, finished.apply(job.job()));
         synchronized (violations) {

@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 
 /**
  * An operator as others write them: it watches Widgets and their parts, and works on those that have changed while it
- * is the leader. It never looks at all objects again, so an event that does not arrive has a visible effect.
+ * is the leader. It never rescans all objects, so an event that does not arrive has a visible effect.
  */
 public final class WidgetOperator extends Worker {
     private static final String LEASE = "widget-operator";

@@ -17,7 +17,7 @@ public final class ClusterSimulator implements Simulator {
     private static final Duration RECOVERY = Duration.ofMinutes(20);
 
     private static final Duration QUIET = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
     @Override
     public String name() {
@@ -61,7 +61,7 @@ public final class ClusterSimulator implements Simulator {
         }
         world.pass(TROUBLE);
         do {
-            world.pass(LOOK_EVERY);
+            world.pass(CHECK_INTERVAL);
         } while (!faults.areOver());
         users.uncordon();
         awaitRest(world, journal, new SettledState(journal, cluster.workers()));
@@ -78,8 +78,8 @@ public final class ClusterSimulator implements Simulator {
                                 "writes stop", "the last is " + journal.feed().head()));
             }
             long head = journal.feed().head();
-            world.pass(LOOK_EVERY);
-            quiet = journal.feed().head() == head ? quiet.plus(LOOK_EVERY) : Duration.ZERO;
+            world.pass(CHECK_INTERVAL);
+            quiet = journal.feed().head() == head ? quiet.plus(CHECK_INTERVAL) : Duration.ZERO;
         }
     }
 }

@@ -34,9 +34,9 @@ final class Link implements ObjectClient {
         this.journal = journal;
     }
 
-    /** @param most of each way; null for the usual delay */
-    void delay(@Nullable Duration most) {
-        delay = most == null ? USUAL_DELAY : most;
+    /** @param maxDelay the maximum delay in each direction, or null for the usual delay */
+    void delay(@Nullable Duration maxDelay) {
+        delay = maxDelay == null ? USUAL_DELAY : maxDelay;
     }
 
     /** This share of the requests is lost, and as many answers. */

@@ -15,7 +15,7 @@ public final class RolloutSimulator implements Simulator {
     private static final Duration START = Duration.ofSeconds(45);
     private static final Duration TROUBLE = Duration.ofSeconds(240);
     private static final Duration RECOVERY = Duration.ofMinutes(20);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     @Override
     public String name() {
@@ -54,7 +54,7 @@ public final class RolloutSimulator implements Simulator {
         }
         world.pass(TROUBLE);
         do {
-            world.pass(LOOK_EVERY);
+            world.pass(CHECK_INTERVAL);
         } while (!faults.areOver());
         invariants.faultsAreOver();
 
@@ -83,7 +83,7 @@ public final class RolloutSimulator implements Simulator {
             if (world.elapsed().compareTo(limit) > 0) {
                 throw new BrokenInvariant(invariant, "the guard's state is " + tool.reason());
             }
-            world.pass(LOOK_EVERY);
+            world.pass(CHECK_INTERVAL);
         } while (!holds.getAsBoolean());
     }
 }

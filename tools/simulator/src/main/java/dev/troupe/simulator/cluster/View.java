@@ -62,9 +62,9 @@ final class View implements ChangeFeed {
         }
     }
 
-    /** @param most null for the usual lag */
-    void lag(@Nullable Duration most) {
-        lag = most == null ? USUAL_LAG : most;
+    /** @param maxLag the maximum lag, or null for the usual lag */
+    void lag(@Nullable Duration maxLag) {
+        lag = maxLag == null ? USUAL_LAG : maxLag;
     }
 
     void connect(boolean on) {

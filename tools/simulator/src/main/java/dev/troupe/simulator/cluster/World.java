@@ -93,9 +93,9 @@ final class World implements SimulatedClock, AutoCloseable {
         return run.random(stream);
     }
 
-    /** Less than {@code most}, in nanoseconds, so that two events hardly ever have the same time. */
-    Duration upTo(Duration most, String stream) {
-        return Duration.ofNanos(1 + random(stream).nextLong(most.toNanos()));
+    /** Less than {@code limit}, in nanoseconds, so that two events hardly ever have the same time. */
+    Duration upTo(Duration limit, String stream) {
+        return Duration.ofNanos(1 + random(stream).nextLong(limit.toNanos()));
     }
 
     <T> T oneOf(List<T> choices, String stream) {

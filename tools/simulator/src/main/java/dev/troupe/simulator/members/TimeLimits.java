@@ -25,7 +25,7 @@ final class TimeLimits {
     private static final long HUNG_DISK = 20 * SECOND;
     private static final long NO_MAJORITY = 8 * SECOND;
 
-    /** The margin of a lease, and the interval at which a member looks at its disk. */
+    /** The margin of a lease, and the interval at which a member checks its disk. */
     private static final long TICK = 250 * MILLI;
 
     /** The messages, flushes and transactions of one takeover, in a drill. */

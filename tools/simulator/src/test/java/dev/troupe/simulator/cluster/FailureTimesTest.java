@@ -27,12 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The times of docs/operations/failures.md, through all controllers and agents. Nothing happens before its time, and nothing later than the
- * controller's next look. {@code TimeLimits} has the times of a replicated journal.
+ * controller's next check. {@code TimeLimits} has the times of a replicated journal.
  */
 @Tag("background")
 class FailureTimesTest {
     private static final Duration LOST = Duration.ofMillis(3750);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** The way of a few writes and of their changes. */
     private static final Duration WORK = Duration.ofMillis(100);
@@ -103,8 +103,8 @@ class FailureTimesTest {
                 Resources.PODS, row -> !row.exists() || row.object().header().terminating());
     }
 
-    private static void assertAt(Duration actual, Duration due, Duration look) {
-        assertThat(actual).isBetween(due, due.plus(look).plus(WORK));
+    private static void assertAt(Duration actual, Duration due, Duration checkInterval) {
+        assertThat(actual).isBetween(due, due.plus(checkInterval).plus(WORK));
     }
 
     @Test
@@ -114,7 +114,7 @@ class FailureTimesTest {
 
         pass(320);
 
-        assertAt(lost(), worker.lastRenewal().plus(LOST), LOOK);
+        assertAt(lost(), worker.lastRenewal().plus(LOST), CHECK_INTERVAL);
         assertAt(creations().getFirst(), lost(), Duration.ZERO);
         assertAt(
                 deletions().getFirst(),
@@ -147,7 +147,7 @@ class FailureTimesTest {
         assertAt(
                 creations().getFirst(),
                 worker.lastRenewal().plus(LOST).plusMillis(4500 + 1500).plusSeconds(seconds),
-                LOOK);
+                CHECK_INTERVAL);
         assertThat(worker.running()).isEmpty();
     }
 
@@ -178,7 +178,7 @@ class FailureTimesTest {
         Duration returned = world.elapsed();
         pass(30);
 
-        assertAt(creations().getFirst(), returned.plusSeconds(20), LOOK);
+        assertAt(creations().getFirst(), returned.plusSeconds(20), CHECK_INTERVAL);
         assertThat(deletions()).isEmpty();
     }
 

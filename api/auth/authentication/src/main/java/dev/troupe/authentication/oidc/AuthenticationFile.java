@@ -41,7 +41,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticationFile.class);
     private static final int MAX_BYTES = 1024 * 1024;
     private static final int LONGEST_TOKEN = 64 * 1024;
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** How long new issuers may take to send their keys before a changed file becomes valid. */
     private static final Duration SETTLING = Duration.ofSeconds(10);
@@ -86,7 +86,8 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
             throw new IllegalArgumentException(
                     "troupe.api.authentication-config: " + file + ": " + Failures.text(e), e);
         }
-        timer.scheduleWithFixedDelay(this::look, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                this::poll, POLL_INTERVAL.toMillis(), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The users of this file, or none if the name is empty. */
@@ -122,7 +123,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
         return new Active(configuration.anonymous(), Map.copyOf(issuers));
     }
 
-    private void look() {
+    private void poll() {
         try {
             active.issuers().values().forEach(issuer -> issuer.keys().tick());
             byte[] now = read(file);

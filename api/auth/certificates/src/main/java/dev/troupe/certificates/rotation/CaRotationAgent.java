@@ -38,9 +38,9 @@ public final class CaRotationAgent {
 
     private static final Logger LOG = LoggerFactory.getLogger(CaRotationAgent.class);
     private static final FailureLog FAILURES = new FailureLog(LOG, COMPONENT);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-    /** A step is reported so many looks after it was done: servers notice new files, and a worker reconnects, within a second. */
-    private static final int SETTLING_LOOKS = 2;
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    /** A step is reported this many polls after it was done: servers notice new files, and a worker reconnects, within a second. */
+    private static final int SETTLING_POLLS = 2;
     /** A worker may ask for its certificate before its control node has done the same step. */
     private static final int QUIET_FAILURES = 3;
 
@@ -50,7 +50,7 @@ public final class CaRotationAgent {
     private final ObjectClient objects;
     private final InstantSource clock;
     private @Nullable CaRotation done;
-    private int looksSinceDone;
+    private int pollsSinceDone;
     private int failures;
     private boolean reported;
     private boolean awake;
@@ -86,7 +86,7 @@ public final class CaRotationAgent {
         }
     }
 
-    /** Wakes when the ConfigMap of a rotation appears, and looks once a second while it exists. Ends when {@code end} completes. */
+    /** Wakes when the ConfigMap of a rotation appears, and polls once a second while it exists. Ends when {@code end} completes. */
     public void start(CompletionStage<?> end) {
         // The feed may still deliver a change after the end, and its subscribers must not throw.
         ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
@@ -96,7 +96,7 @@ public final class CaRotationAgent {
                 0,
                 _ -> thread.execute(() -> {
                     if (!awake) {
-                        lookWhileRotating(thread);
+                        pollWhileRotating(thread);
                     }
                 }));
         end.whenComplete((_, _) -> {
@@ -105,16 +105,16 @@ public final class CaRotationAgent {
         });
     }
 
-    private void lookWhileRotating(ScheduledExecutorService thread) {
-        look();
+    private void pollWhileRotating(ScheduledExecutorService thread) {
+        poll();
         awake = !thread.isShutdown()
                 && (reported || feed.find(CaRotationKeys.CONFIG_MAP).isPresent());
         if (awake) {
-            thread.schedule(() -> lookWhileRotating(thread), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+            thread.schedule(() -> pollWhileRotating(thread), POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void look() {
+    private void poll() {
         try {
             Optional<StoredObject> map = feed.find(CaRotationKeys.CONFIG_MAP);
             if (map.isPresent()) {
@@ -140,10 +140,10 @@ public final class CaRotationAgent {
                 part.follow(rotation);
                 LOG.info("the step {} of the rotation of the CA is done", rotation.step());
                 done = rotation;
-                looksSinceDone = 0;
+                pollsSinceDone = 0;
                 failures = 0;
             }
-            return looksSinceDone++ < SETTLING_LOOKS ? Optional.empty() : Optional.of(rotation.done());
+            return pollsSinceDone++ < SETTLING_POLLS ? Optional.empty() : Optional.of(rotation.done());
         } catch (IOException | RuntimeException e) {
             if (++failures <= QUIET_FAILURES) {
                 LOG.info("repeating a step of the rotation of the CA: {}", Failures.text(e));

@@ -31,7 +31,7 @@ class CaRotationAgentTest {
     private final List<String> proposed = new CopyOnWriteArrayList<>();
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** Fails at first, so that the agent must look again although nothing changes. */
+    /** Fails at first, so that the agent must poll again although nothing changes. */
     private final class Part implements CaRotationAgent.Part {
         @Override
         public void follow(CaRotation rotation) {}

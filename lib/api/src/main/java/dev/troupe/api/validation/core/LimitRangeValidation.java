@@ -171,12 +171,13 @@ public final class LimitRangeValidation implements KindValidation {
             Quantity min = get(MIN);
             Quantity max = get(MAX);
             if (min != null && max != null) {
-                double most = (double) max.milliValue() / min.milliValue();
-                if (ratio.milliValue() / 1000.0 > most) {
+                double maxRatio = (double) max.milliValue() / min.milliValue();
+                if (ratio.milliValue() / 1000.0 > maxRatio) {
                     refuse(
                             RATIO,
                             ratio,
-                            "ratio " + ratio + " is greater than max/min = " + String.format(Locale.ROOT, "%f", most));
+                            "ratio " + ratio + " is greater than max/min = "
+                                    + String.format(Locale.ROOT, "%f", maxRatio));
                 }
             }
         }

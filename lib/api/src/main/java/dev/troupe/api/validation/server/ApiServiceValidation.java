@@ -59,10 +59,10 @@ public final class ApiServiceValidation implements KindValidation {
         return base64.length() * 3 / 4;
     }
 
-    private static void priority(JsonNode spec, String field, int most, Errors errors) {
+    private static void priority(JsonNode spec, String field, int limit, Errors errors) {
         long priority = Fields.number(spec, field);
-        if (priority <= 0 || priority > most) {
-            errors.invalid(Path.SPEC.child(field), priority, "must be positive and less than " + most);
+        if (priority <= 0 || priority > limit) {
+            errors.invalid(Path.SPEC.child(field), priority, "must be positive and less than " + limit);
         }
     }
 
