@@ -88,7 +88,11 @@ public final class ApiException extends RuntimeException {
         return of(409, "AlreadyExists", key.resource() + " \"" + key.name() + "\" already exists", key);
     }
 
-    /** @param why the sentence after the colon, as "the object has been modified; please apply …" */
+    /**
+     * Creates a 409 Conflict.
+     *
+     * @param why the sentence after the colon, such as "the object has been modified; please apply …"
+     */
     public static ApiException conflict(ResourceKey key, String why) {
         return of(
                 409,
@@ -97,13 +101,13 @@ public final class ApiException extends RuntimeException {
                 key);
     }
 
-    /** A server-side apply that conflicts with fields of other managers. */
+    /** Creates the error for a server-side apply that conflicts with fields of other managers. */
     public static ApiException applyConflict(String message, List<Cause> causes) {
         return new ApiException(409, "Conflict", message, "", "", "", causes, 0);
     }
 
     /**
-     * 422 Invalid.
+     * Creates a 422 Invalid.
      *
      * @param kind the kind (not the resource), as in Kubernetes' message: {@code Pod}
      */
@@ -138,7 +142,7 @@ public final class ApiException extends RuntimeException {
         return plain(406, "NotAcceptable", message);
     }
 
-    /** The path is unknown. */
+    /** Creates the error for an unknown path. */
     public static ApiException noSuchPath() {
         return plain(404, "NotFound", "the server could not find the requested resource");
     }
@@ -148,7 +152,9 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * @param continueToken lets the client continue its list at the same position in the latest state
+     * Creates a 410 Expired for a list.
+     *
+     * @param continueToken a token that lets the client continue at the same position in the latest state
      */
     public static ApiException expired(String message, String continueToken) {
         return new ApiException(410, "Expired", message, "", "", "", List.of(), 0, continueToken, List.of());
@@ -178,13 +184,16 @@ public final class ApiException extends RuntimeException {
         return plain(507, "InsufficientStorage", message);
     }
 
-    /** A 503 for a majority of the control nodes that has been away for longer than an election takes. */
+    /** Creates a 503 for a majority of the control nodes that has been away for longer than an election takes. */
     public static ApiException noMajority(String message) {
         String text = message + ". troupe status shows which control nodes are missing";
         return new ApiException(503, "ServiceUnavailable", text, "", "", "", List.of(NO_MAJORITY), 1);
     }
 
-    /** Whether the response has the header {@code Retry-After}, with which kubectl tries ten times before it shows the error. */
+    /**
+     * Returns whether the response has the header {@code Retry-After}, with which kubectl tries ten times before it
+     * shows the error.
+     */
     public boolean passesSoon() {
         return retryAfterSeconds > 0 && !causes.contains(NO_MAJORITY);
     }
@@ -201,7 +210,7 @@ public final class ApiException extends RuntimeException {
         return reason;
     }
 
-    /** The resource or kind that the error is about, without its group; empty if it is about no object. */
+    /** Returns the resource or kind that the error is about, without its group, or an empty string if it is about no object. */
     public String kind() {
         return kind;
     }
@@ -214,12 +223,12 @@ public final class ApiException extends RuntimeException {
         return causes;
     }
 
-    /** Texts for the {@code Warning} headers of the response. They are no part of the Status. */
+    /** Returns the texts for the {@code Warning} headers of the response. They are not part of the Status. */
     public List<String> warnings() {
         return warnings;
     }
 
-    /** The same error with warnings that were found before its own. */
+    /** Returns the same error with warnings that were found before its own. */
     public ApiException withWarnings(List<String> earlier) {
         return earlier.isEmpty()
                 ? this
@@ -236,13 +245,13 @@ public final class ApiException extends RuntimeException {
                         Warnings.join(earlier, warnings));
     }
 
-    /** The message, never null. */
+    /** Returns the message, which is never null. */
     public String text() {
         String message = getMessage();
         return message == null ? "" : message;
     }
 
-    /** The {@code v1.Status} object to send. */
+    /** Returns the {@code v1.Status} object to send. */
     public ObjectNode toStatus() {
         ObjectNode status = Json.object();
         status.put("kind", "Status").put("apiVersion", "v1");

@@ -10,22 +10,22 @@ import java.time.Instant;
 public final class Conditions {
     private Conditions() {}
 
-    /** Whether the condition exists and its status is True. */
+    /** Returns whether the condition exists and its status is True. */
     public static boolean isTrue(JsonNode object, String type) {
         return status(object, type).equals("True");
     }
 
-    /** True, False or Unknown; empty if the object has no such condition. */
+    /** Returns True, False or Unknown, or an empty string if the object has no such condition. */
     public static String status(JsonNode object, String type) {
         return Json.text(find(object, type), "status");
     }
 
-    /** The condition of this type, or a missing node. */
+    /** Returns the condition of this type, or a missing node. */
     public static JsonNode find(JsonNode object, String type) {
         return in(object.path("status").path("conditions"), type);
     }
 
-    /** The condition of this type in a list, or a missing node. */
+    /** Returns the condition of this type in a list, or a missing node. */
     public static JsonNode in(JsonNode conditions, String type) {
         for (JsonNode condition : conditions) {
             if (Json.text(condition, "type").equals(type)) {
@@ -35,7 +35,7 @@ public final class Conditions {
         return MissingNode.getInstance();
     }
 
-    /** A list of conditions to change; empty if the given one is missing. */
+    /** Returns a copy of a list of conditions that the caller may change. It is empty if the list is missing. */
     public static ArrayNode copy(JsonNode conditions) {
         return conditions instanceof ArrayNode list ? list.deepCopy() : Json.array();
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
     private Failures() {}
 
-    /** The failure without the wrappers that stages add. */
+    /** Returns the failure without the wrappers that completion stages add. */
     public static Throwable cause(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -37,8 +37,8 @@ public final class Failures {
     }
 
     /**
-     * The error and its subject, as in {@code cgroup /troupe/node-1: Read-only file system}. Java's own messages are
-     * often incomplete: those of file operations contain only the path, and others are null.
+     * Returns the error and its subject, as in {@code cgroup /troupe/node-1: Read-only file system}. Java's own
+     * messages are often incomplete: those of file operations contain only the path, and others are null.
      */
     public static String text(Throwable failure) {
         Throwable cause = cause(failure);

@@ -32,7 +32,7 @@ public record FieldError(Type type, String field, @Nullable String value, String
             this.words = words;
         }
 
-        /** The {@code reason} in {@code status.details.causes}. */
+        /** Returns the {@code reason} in {@code status.details.causes}. */
         public String reason() {
             return reason;
         }
@@ -42,7 +42,7 @@ public record FieldError(Type type, String field, @Nullable String value, String
         return new FieldError(Type.REQUIRED, field, null, detail);
     }
 
-    /** @param value the value, as JSON shows it */
+    /** Creates the error for an invalid value, which is given as JSON shows it. */
     public static FieldError invalid(String field, String value, String detail) {
         return new FieldError(Type.INVALID, field, value, detail);
     }
@@ -55,7 +55,7 @@ public record FieldError(Type type, String field, @Nullable String value, String
         return new FieldError(Type.DUPLICATE, field, value, "");
     }
 
-    /** The message of the cause: {@code Invalid value: "x": must be …}. */
+    /** Returns the message of the cause: {@code Invalid value: "x": must be …}. */
     public String body() {
         StringBuilder out = new StringBuilder(type.words);
         if (value != null) {
@@ -67,7 +67,7 @@ public record FieldError(Type type, String field, @Nullable String value, String
         return out.toString();
     }
 
-    /** The complete message: {@code spec.x: Invalid value: "x": must be …}. */
+    /** Returns the complete message: {@code spec.x: Invalid value: "x": must be …}. */
     public String message() {
         return field + ": " + body();
     }

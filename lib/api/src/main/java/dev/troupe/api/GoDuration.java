@@ -29,7 +29,7 @@ public final class GoDuration {
         this.text = text;
     }
 
-    /** @throws IllegalArgumentException with Go's message if the text is no duration */
+    /** Parses a duration. An invalid text causes an {@link IllegalArgumentException} with Go's message. */
     public static Duration parse(String text) {
         return text.equals("0") || text.equals("+0") || text.equals("-0")
                 ? Duration.ZERO
@@ -82,7 +82,7 @@ public final class GoDuration {
         return new IllegalArgumentException("time: " + why);
     }
 
-    /** As Kubernetes' messages print it, to the millisecond. */
+    /** Formats a duration as Kubernetes' messages do, to the millisecond. */
     public static String text(Duration duration) {
         long millis = duration.toMillis();
         if (millis < 1000) {

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * users and their servers write: braces, bars and spaces in paths and queries, and underscores in hosts. Absent parts
  * are empty.
  *
- * @param scheme in lower case
- * @param user with the password, as written
- * @param host with the port
+ * @param scheme the scheme in lower case
+ * @param user the user with the password, as written
+ * @param host the host with the port
  * @param path escaped. After a scheme without a slash, as in {@code mailto:ann}, it is empty
- * @param query as written; null if there is no question mark
+ * @param query the query as written; null if there is no question mark
  */
 public record GoUrl(
         String scheme,

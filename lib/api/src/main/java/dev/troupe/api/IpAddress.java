@@ -44,12 +44,12 @@ public record IpAddress(boolean isV4, long high, long low) implements Comparable
         return read(text).orElseThrow(() -> new IllegalArgumentException("not an IP address: " + text));
     }
 
-    /** As {@link #parse}, only for IPv4. */
+    /** Works like {@link #parse}, but accepts only IPv4. */
     public static IpAddress parseV4(String text) {
         return readV4(text).orElseThrow(() -> new IllegalArgumentException("not an IPv4 address: " + text));
     }
 
-    /** As {@link #parse}; empty for an invalid address. */
+    /** Works like {@link #parse}, but returns empty for an invalid address. */
     public static Optional<IpAddress> read(String text) {
         if (text.indexOf(':') < 0) {
             return readV4(text);
@@ -70,7 +70,7 @@ public record IpAddress(boolean isV4, long high, long low) implements Comparable
         }
     }
 
-    /** As {@link #parseV4}; empty for an invalid IPv4 address. */
+    /** Works like {@link #parseV4}, but returns empty for an invalid address. */
     public static Optional<IpAddress> readV4(String text) {
         long address = 0;
         int octet = -1;
@@ -93,7 +93,7 @@ public record IpAddress(boolean isV4, long high, long low) implements Comparable
         return octets == Integer.BYTES && octet >= 0 ? Optional.of(v4(address << Byte.SIZE | octet)) : Optional.empty();
     }
 
-    /** The IPv4 address with this number. */
+    /** Returns the IPv4 address with this number. */
     public static IpAddress v4(long number) {
         return new IpAddress(true, 0, number);
     }
@@ -118,12 +118,12 @@ public record IpAddress(boolean isV4, long high, long low) implements Comparable
         }
     }
 
-    /** The number of bits. */
+    /** Returns the number of bits. */
     public int bits() {
         return isV4 ? V4_BITS : V6_BITS;
     }
 
-    /** The address with all bits after the first {@code prefix} cleared. */
+    /** Returns the address with all bits after the first {@code prefix} cleared. */
     public IpAddress masked(int prefix) {
         if (isV4) {
             return v4(low & mask(prefix + V4_BITS));
@@ -140,7 +140,7 @@ public record IpAddress(boolean isV4, long high, long low) implements Comparable
         return ORDER.compare(this, other);
     }
 
-    /** The canonical notation of RFC 5952: lower case, the longest run of zero groups as {@code ::}. */
+    /** Returns the canonical notation of RFC 5952: lower case, the longest run of zero groups as {@code ::}. */
     @Override
     public String toString() {
         if (isV4) {

@@ -16,7 +16,7 @@ public enum IpFamily {
         this.bits = bits;
     }
 
-    /** The family of this name in a Service's {@code ipFamilies} or an EndpointSlice's {@code addressType}. */
+    /** Returns the family of this name in a Service's {@code ipFamilies} or an EndpointSlice's {@code addressType}. */
     public static Optional<IpFamily> named(String apiName) {
         return Arrays.stream(values()).filter(f -> f.apiName.equals(apiName)).findFirst();
     }
@@ -29,17 +29,17 @@ public enum IpFamily {
         return of(network.base());
     }
 
-    /** The name in Kubernetes' API and in messages. */
+    /** Returns the name in Kubernetes' API and in messages. */
     public String apiName() {
         return apiName;
     }
 
-    /** The length of an address, which is also the prefix length of a single address. */
+    /** Returns the length of an address, which is also the prefix length of a single address. */
     public int bits() {
         return bits;
     }
 
-    /** The network of all addresses of this family. */
+    /** Returns the network of all addresses of this family. */
     public IpNetwork everything() {
         return new IpNetwork(new IpAddress(this == V4, 0, 0), 0);
     }

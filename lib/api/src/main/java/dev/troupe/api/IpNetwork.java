@@ -33,7 +33,7 @@ public record IpNetwork(IpAddress base, int prefixLength) {
         return read(text).orElseThrow(() -> refused("a", text));
     }
 
-    /** As {@link #parse}, only for IPv4. */
+    /** Works like {@link #parse}, but accepts only IPv4. */
     public static IpNetwork parseV4(String text) {
         return read(text).filter(network -> network.base.isV4()).orElseThrow(() -> refused("an IPv4", text));
     }
@@ -45,14 +45,14 @@ public record IpNetwork(IpAddress base, int prefixLength) {
                 .orElse("not " + what + " range in CIDR notation: " + text));
     }
 
-    /** As {@link #parse}; empty for an invalid text. */
+    /** Works like {@link #parse}, but returns empty for an invalid text. */
     public static Optional<IpNetwork> read(String text) {
         return around(text)
                 .filter(network ->
                         IpAddress.read(text.substring(0, text.indexOf('/'))).equals(Optional.of(network.base)));
     }
 
-    /** The network of an address with a prefix, as {@code 10.244.1.7/24}; empty for another format. */
+    /** Returns the network of an address with a prefix, such as {@code 10.244.1.7/24}, or empty for another format. */
     public static Optional<IpNetwork> around(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || text.length() - slash - 1 > LONGEST_TEXT) {
@@ -73,22 +73,22 @@ public record IpNetwork(IpAddress base, int prefixLength) {
                 .map(address -> new IpNetwork(address.masked(bits), bits));
     }
 
-    /** Whether the network contains an address. */
+    /** Returns whether the network contains an address. */
     public boolean contains(IpAddress address) {
         return address.isV4() == base.isV4() && address.masked(prefixLength).equals(base);
     }
 
-    /** Whether the network contains all addresses of another one. */
+    /** Returns whether the network contains all addresses of another one. */
     public boolean contains(IpNetwork other) {
         return prefixLength <= other.prefixLength && contains(other.base);
     }
 
-    /** Whether the networks have common addresses. */
+    /** Returns whether the networks have common addresses. */
     public boolean overlaps(IpNetwork other) {
         return contains(other) || other.contains(this);
     }
 
-    /** The number of addresses in an IPv4 network. */
+    /** Returns the number of addresses in an IPv4 network. */
     public long size() {
         if (!base.isV4()) {
             throw new IllegalArgumentException("more addresses than can be counted: " + this);
@@ -97,7 +97,7 @@ public record IpNetwork(IpAddress base, int prefixLength) {
     }
 
     /**
-     * The address with this offset from the lowest one.
+     * Returns the address with this offset from the lowest one.
      *
      * @throws IllegalArgumentException if it is outside the network
      */

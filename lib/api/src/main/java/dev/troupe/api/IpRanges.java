@@ -35,7 +35,7 @@ public record IpRanges(List<IpNetwork> networks) {
         return networks.getFirst();
     }
 
-    /** The families, the primary one first. */
+    /** Returns the families, the primary one first. */
     public List<IpFamily> families() {
         return networks.stream().map(IpFamily::of).toList();
     }
@@ -44,7 +44,7 @@ public record IpRanges(List<IpNetwork> networks) {
         return networks.stream().filter(n -> IpFamily.of(n) == family).findFirst();
     }
 
-    /** The text that {@link #parse} reads. */
+    /** Returns the text that {@link #parse} reads. */
     @Override
     public String toString() {
         return networks.stream().map(IpNetwork::toString).collect(Collectors.joining(","));

@@ -60,7 +60,7 @@ public final class Json {
         return CompactNodes.FACTORY.arrayNode();
     }
 
-    /** A parser for the text of a stored object. */
+    /** Returns a parser for the text of a stored object. */
     public static JsonParser storedParser(byte[] json) throws IOException {
         return STORED.createParser(json);
     }
@@ -101,7 +101,7 @@ public final class Json {
         }
     }
 
-    /** A copy that equals the result of writing and reading the tree: a small long becomes an int, for example. */
+    /** Returns a copy that equals the result of writing and reading the tree. For example, a small long becomes an int. */
     public static JsonNode asParsed(JsonNode tree) {
         if (tree instanceof ObjectNode) {
             ObjectNode copy = object();
@@ -123,24 +123,24 @@ public final class Json {
         return tree.isTextual() || tree.isInt() || tree.isBoolean() ? tree : read(write(tree));
     }
 
-    /** The object under {@code field}, created if absent or null. */
+    /** Returns the object under {@code field}, and creates it if it is absent or null. */
     public static ObjectNode child(ObjectNode parent, String field) {
         return parent.get(field) instanceof ObjectNode existing ? existing : parent.putObject(field);
     }
 
-    /** The text under {@code field}, empty if absent. */
+    /** Returns the text under {@code field}, or an empty string if it is absent. */
     public static String text(JsonNode parent, String field) {
         return parent.path(field).asText("");
     }
 
-    /** The texts of a list; empty if it is no list. */
+    /** Returns the texts of a list, or none if the node is not a list. */
     public static List<String> texts(JsonNode list) {
         List<String> texts = new ArrayList<>();
         list.forEach(item -> texts.add(item.asText()));
         return texts;
     }
 
-    /** A typed view of a tree, for code that reads many fields (fabric8's model classes, records). */
+    /** Converts a tree to a record or one of fabric8's model classes, for code that reads many fields. */
     public static <T> T as(JsonNode tree, Class<T> type) {
         try {
             return MAPPER.treeToValue(tree, type);
@@ -149,7 +149,7 @@ public final class Json {
         }
     }
 
-    /** The tree of a typed view. */
+    /** Converts a record or an instance of a model class to a tree. */
     public static ObjectNode toTree(Object value) {
         return MAPPER.valueToTree(value);
     }

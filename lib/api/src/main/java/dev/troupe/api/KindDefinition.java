@@ -186,54 +186,57 @@ public record KindDefinition(
 
     /** The versions of a kind that a CustomResourceDefinition describes. */
     public interface CustomVersions {
-        /** The names of the served versions, the preferred one first. */
+        /** Returns the names of the served versions, the preferred one first. */
         List<String> served();
 
-        /** The kind with the subresources, columns and selectable fields of a served version. */
+        /** Returns the kind with the subresources, columns and selectable fields of a served version. */
         KindDefinition in(String version);
 
-        /** What the definition says about a version; missing if there is none of that name. */
+        /** Returns what the definition says about a version, or a missing node if it has no such version. */
         JsonNode version(String name);
 
-        /** The warning for each request in a version; empty if it is not deprecated. */
+        /** Returns the warning for each request in a version, or an empty string if it is not deprecated. */
         String deprecation(String version);
 
-        /** Whether a webhook converts objects between versions. */
+        /** Returns whether a webhook converts objects between versions. */
         boolean hasWebhook();
 
-        /** The CustomResourceDefinition. */
+        /** Returns the CustomResourceDefinition. */
         JsonNode definition();
 
-        /** The revision of the CustomResourceDefinition. Objects with a lower one may lack defaults, or have another version. */
+        /**
+         * Returns the revision of the CustomResourceDefinition. Objects with a lower one may lack defaults, or have
+         * another version.
+         */
         long revision();
     }
 
     /** Another group version that serves the same objects. */
     public record Alias(String group, String version, String schema) {}
 
-    /** {@code configmaps} or {@code deployments.apps}, the resource of a {@link ResourceKey}. */
+    /** Returns the resource of a {@link ResourceKey}, such as {@code configmaps} or {@code deployments.apps}. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public String resource() {
         return group.isEmpty() ? plural : plural + '.' + group;
     }
 
-    /** {@code v1} or {@code apps/v1}. */
+    /** Returns the group and version, such as {@code v1} or {@code apps/v1}. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public String apiVersion() {
         return group.isEmpty() ? version : group + '/' + version;
     }
 
-    /** Whether a CustomResourceDefinition describes the kind. */
+    /** Returns whether a CustomResourceDefinition describes the kind. */
     public boolean isCustom() {
         return custom != null;
     }
 
-    /** Whether this is a custom kind, and the object has another version than the stored one. */
+    /** Returns whether this is a custom kind, and the object has another version than the stored one. */
     public boolean isInOtherVersion(JsonNode object) {
         return isCustom() && !Json.text(object, "apiVersion").equals(apiVersion());
     }
 
-    /** The subresource of that name, null if the kind has none. */
+    /** Returns the subresource with this name, or null if the kind has none. */
     public @Nullable Subresource subresource(String name) {
         for (Subresource subresource : subresources) {
             if (subresource.name().equals(name)) {

@@ -36,12 +36,12 @@ public final class Kinds {
         this.all = List.copyOf(fixed.values());
     }
 
-    /** The built-in kinds. */
+    /** Returns the built-in kinds. */
     public static Kinds builtIn() {
         return Holder.BUILT_IN;
     }
 
-    /** The built-in kinds of a cluster that may get custom kinds. */
+    /** Returns the built-in kinds of a cluster that may get custom kinds. */
     public static Kinds ofCluster() {
         return new Kinds(Holder.BUILT_IN.fixed);
     }
@@ -63,17 +63,17 @@ public final class Kinds {
         all = List.copyOf(next.values());
     }
 
-    /** The kinds at present; the same collection until they change. */
+    /** Returns the current kinds. The result is the same collection until they change. */
     public Collection<KindDefinition> all() {
         return all;
     }
 
-    /** The kind with this {@link KindDefinition#resource()}. */
+    /** Returns the kind with this {@link KindDefinition#resource()}. */
     public @Nullable KindDefinition find(String resource) {
         return byResource.get(resource);
     }
 
-    /** As {@link #find}, for resources that must exist. */
+    /** Works like {@link #find}, for a resource that must exist. */
     public KindDefinition get(String resource) {
         KindDefinition definition = byResource.get(resource);
         if (definition == null) {

@@ -18,12 +18,12 @@ public record ResourceKey(String resource, String namespace, String name) implem
         }
     }
 
-    /** The key of a cluster-scoped object. */
+    /** Returns the key of a cluster-scoped object. */
     public static ResourceKey clusterScoped(String resource, String name) {
         return new ResourceKey(resource, "", name);
     }
 
-    /** The persistence id and entity id of the object: {@code pods/default/web}. */
+    /** Returns the persistence id and entity id of the object: {@code pods/default/web}. */
     public String path() {
         return resource + '/' + namespace + '/' + name;
     }
@@ -38,7 +38,7 @@ public record ResourceKey(String resource, String namespace, String name) implem
         return new ResourceKey(path.substring(0, first), path.substring(first + 1, second), path.substring(second + 1));
     }
 
-    /** Written out, as {@link #hashCode()}: the client compiler does not inline those of records, and maps call them often. */
+    /** This and {@link #hashCode()} are written out: maps call them often, and the client compiler does not inline a record's. */
     @Override
     public boolean equals(Object other) {
         return other instanceof ResourceKey key

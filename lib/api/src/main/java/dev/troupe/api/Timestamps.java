@@ -17,7 +17,7 @@ public final class Timestamps {
 
     private Timestamps() {}
 
-    /** Null for a missing or invalid time. */
+    /** Parses a time, and returns null if it is missing or invalid. */
     public static @Nullable Instant parse(String text) {
         if (text.isEmpty()) {
             return null;
@@ -44,7 +44,7 @@ public final class Timestamps {
         return known.text;
     }
 
-    /** The text of {@link Instant#toString()}, with the fraction of the second, in a fraction of its time. */
+    /** Returns the same text as {@link Instant#toString()}, with the fraction of the second, but much faster. */
     public static String formatExactly(Instant instant) {
         String seconds = format(instant);
         if (instant.getNano() == 0) {

@@ -15,7 +15,7 @@ public interface Tokens {
     /** The token's user with all groups, empty for an invalid token. Must not block: it runs on the event loop. */
     Optional<UserInfo> caller(String token);
 
-    /** @param audiences for which of the requested audiences the token is valid; empty if it has none */
+    /** @param audiences the requested audiences for which the token is valid; empty if it has none */
     record Reviewed(UserInfo caller, List<String> audiences) {}
 
     /**

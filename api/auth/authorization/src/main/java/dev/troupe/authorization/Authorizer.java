@@ -38,7 +38,7 @@ public final class Authorizer {
         this.roles = roles;
     }
 
-    /** Whether the caller has all permissions. */
+    /** Returns whether the caller has all permissions. */
     public boolean permitsAll(UserInfo caller) {
         for (String group : caller.groups()) {
             if (groups.contains(group)) {
@@ -48,18 +48,18 @@ public final class Authorizer {
         return false;
     }
 
-    /** The rules that hold for the caller in a namespace, without those of {@link NodeAuthorizer}. */
+    /** Returns the rules that hold for the caller in a namespace, without those of {@link NodeAuthorizer}. */
     public List<PolicyRule> rules(UserInfo caller, String namespace) {
         return permitsAll(caller) ? PolicyRule.EVERYTHING : roles.rules(caller, namespace);
     }
 
-    /** Whether the caller has all rights, by a group or by roles. */
+    /** Returns whether the caller has all rights, by a group or by roles. */
     public boolean isAdministrator(UserInfo caller) {
         return permitsAll(caller) || holdsEverything(caller);
     }
 
     /**
-     * Whether roles allow a verb.
+     * Returns whether roles allow a verb.
      *
      * @param resource as in keys: {@code deployments.apps}
      * @param namespace empty to count only ClusterRoleBindings
@@ -73,20 +73,20 @@ public final class Authorizer {
                 .isPresent();
     }
 
-    /** @throws ApiException 403 in kube-apiserver's words */
+    /** Throws an {@link ApiException} with 403 and kube-apiserver's message unless the caller may make the request. */
     public void check(UserInfo caller, RequestInfo info, Query query) {
         whyForbidden(caller, info, query).ifPresent(why -> {
             throw forbidden(info, subject(info) + "forbidden: " + why);
         });
     }
 
-    /** Empty if the caller may; else kube-apiserver's sentence about who may not do what, and why. */
+    /** Returns kube-apiserver's sentence about who may not do what and why, or empty if the request is allowed. */
     public Optional<String> whyForbidden(UserInfo caller, RequestInfo info, Query query) {
         return refusal(caller, info, query)
                 .map(why -> text(caller, HistoryPaths.authorizedAs(info)) + (why.isEmpty() ? "" : ": " + why));
     }
 
-    /** Empty if the caller may; else the reason, "" if no rule allows the request. */
+    /** Returns empty if the request is allowed, and otherwise the reason, which is "" if no rule allows the request. */
     public Optional<String> refusal(UserInfo caller, RequestInfo info, Query query) {
         return permitsAll(caller) ? Optional.empty() : refusalByRules(caller, HistoryPaths.authorizedAs(info), query);
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * have reported the one before, so two nodes are at most one step apart, and accept each other.
  *
  * @param id the uid of the ConfigMap
- * @param certificate that of the new CA
+ * @param certificate the certificate of the new CA
  * @param cross the name and key of the new CA, signed by the old one
  */
 public record CaRotation(String id, Step step, X509Certificate certificate, X509Certificate cross) {

@@ -101,8 +101,8 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Whether to replace a certificate: it expires soon, or was issued while the clock was ahead. A time before the CA's own begin
-     * means that the clock is behind.
+     * Returns whether to replace a certificate: it expires soon, or was issued while the clock was ahead. A time before
+     * the CA's own begin means that the clock is behind.
      */
     public boolean isDue(X509Certificate certificate, Instant now) {
         return RotationDeadline.isDue(certificate, now)
@@ -110,50 +110,50 @@ public final class CertificateAuthority {
                         && now.isAfter(self.certificate().getNotBefore().toInstant()));
     }
 
-    /** Whether this CA has signed a certificate. */
+    /** Returns whether this CA has signed a certificate. */
     public boolean hasSigned(X509Certificate certificate) {
         return Authorities.hasSigned(self.certificate(), certificate);
     }
 
-    /** When a CA of this class issued a certificate, in whole seconds. */
+    /** Returns when a CA of this class issued a certificate, in whole seconds. */
     public static Instant issued(X509Certificate certificate) {
         return certificate.getNotBefore().toInstant().plus(CLOCK_SKEW);
     }
 
-    /** The CA's own certificate and key. */
+    /** Returns the CA's own certificate and key. */
     public Identity self() {
         return self;
     }
 
-    /** A server's certificate for these DNS names and IP addresses. */
+    /** Issues a server's certificate for these DNS names and IP addresses. */
     public Identity server(String commonName, List<String> names, Instant now) {
         ExtendedKeyUsage purpose = new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth);
         return leaf(name(commonName, List.of()), purpose, alternativeNames(names), now);
     }
 
-    /** A client's certificate: the common name is the user, each organization a group. */
+    /** Issues a client's certificate. Its common name is the user, and each organization is a group. */
     public Identity client(String user, List<String> groups, Instant now) {
         return leaf(name(user, groups), new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth), List.of(), now);
     }
 
     /**
-     * A certificate for a node as a client, {@code user} in {@code groups}, and as a server.
+     * Issues a certificate for a node, which uses it as a server, and as the client {@code user} in {@code groups}.
      *
-     * @param names DNS names and IP addresses
+     * @param names the DNS names and IP addresses of the node
      */
     Identity node(String user, List<String> groups, List<String> names, Instant now) {
         return leaf(name(user, groups), NODE_PURPOSES, alternativeNames(names), now);
     }
 
-    /** As {@link #node}, for a key that is stored elsewhere. */
+    /** Works like {@link #node}, for a key that is stored elsewhere. */
     X509Certificate nodeCertificate(PublicKey key, String user, List<String> groups, List<String> names, Instant now) {
         return certificate(name(user, groups), NODE_PURPOSES, alternativeNames(names), key, now);
     }
 
     /**
-     * The certificate that a user has requested.
+     * Issues the certificate that a user has requested.
      *
-     * @param lifetime shortened to {@link #LEAF_LIFETIME}
+     * @param lifetime the requested lifetime, which is limited to {@link #LEAF_LIFETIME}
      */
     public X509Certificate client(CertificateRequest request, Duration lifetime, Instant now) {
         return certificate(
@@ -166,9 +166,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * The certificate of a server that has requested it, with the DNS names and IP addresses of the request.
+     * Issues the certificate that a server has requested, with the DNS names and IP addresses of the request.
      *
-     * @param lifetime shortened to {@link #LEAF_LIFETIME}
+     * @param lifetime the requested lifetime, which is limited to {@link #LEAF_LIFETIME}
      */
     public X509Certificate server(CertificateRequest request, Duration lifetime, Instant now) {
         List<GeneralName> names = request.names().stream()
@@ -193,12 +193,12 @@ public final class CertificateAuthority {
                 .toList();
     }
 
-    /** Whether a text is an IP address, in a notation that all clients parse in the same way. */
+    /** Returns whether a text is an IP address, in a notation that all clients parse in the same way. */
     public static boolean isAddress(String text) {
         return IpAddress.read(text).isPresent();
     }
 
-    /** A name in the form in which names are compared; IPv6 addresses have several notations. */
+    /** Returns a name in the form in which names are compared; IPv6 addresses have several notations. */
     static String plain(String name) {
         return name.indexOf(':') < 0
                 ? name
@@ -263,7 +263,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /** A new key pair on the curve P-256. */
+    /** Returns a new key pair on the curve P-256. */
     public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");

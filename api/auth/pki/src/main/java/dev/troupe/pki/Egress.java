@@ -44,7 +44,7 @@ public final class Egress {
         this.environment = environment;
     }
 
-    /** By the environment of this process. */
+    /** Creates an instance from the environment of this process. */
     public static Egress ofProcess() {
         return OfProcess.EGRESS;
     }
@@ -53,7 +53,7 @@ public final class Egress {
         return proxies;
     }
 
-    /** Trusts the machine's CAs, which the first call reads. */
+    /** Returns a trust manager for the machine's CAs, which the first call reads. */
     public synchronized X509TrustManager trust() {
         if (trust == null) {
             trust = trusting(SystemAuthorities.read(environment, Path.of("/")));
@@ -62,7 +62,7 @@ public final class Egress {
     }
 
     /**
-     * A client for {@link #request}s.
+     * Returns a client for {@link #request}s.
      *
      * @param authorities the only CAs to trust; empty for the machine's
      */
@@ -72,7 +72,7 @@ public final class Egress {
                 .sslContext(context(authorities.isEmpty() ? trust() : trusting(authorities)));
     }
 
-    /** A request with the {@link #proxyHeaders}. */
+    /** Returns a request with the {@link #proxyHeaders}. */
     public HttpRequest.Builder request(URI url) {
         HttpRequest.Builder request = HttpRequest.newBuilder(url);
         proxyHeaders(url).forEach(request::header);
@@ -80,8 +80,8 @@ public final class Egress {
     }
 
     /**
-     * The request that follows a redirect; empty if the response is none, or leads from https to http. The JDK's client
-     * cannot follow by itself where a location has a character such as {@code |}.
+     * Returns the request that follows a redirect, or empty if the response is none, or leads from https to http. The
+     * JDK's client cannot follow by itself where a location has a character such as {@code |}.
      *
      * @throws IllegalArgumentException if the location is no URL
      */
@@ -101,7 +101,7 @@ public final class Egress {
                 });
     }
 
-    /** The password for the proxy of a URL, if it has one. The JDK's client sends this header only to proxies. */
+    /** Returns the password for the proxy of a URL, if it has one. The JDK's client sends this header only to proxies. */
     public Map<String, String> proxyHeaders(URI url) {
         return proxies.proxyFor(url)
                 .flatMap(HttpProxy::authorization)
@@ -109,7 +109,7 @@ public final class Egress {
                 .orElse(Map.of());
     }
 
-    /** A URL for a message about a failed call, with its proxy. */
+    /** Returns a URL for a message about a failed call, with its proxy. */
     public String describe(URI url) {
         return url
                 + proxies.proxyFor(url)
@@ -117,7 +117,7 @@ public final class Egress {
                         .orElse("");
     }
 
-    /** For clients without a certificate. */
+    /** Returns a TLS context for clients without a certificate. */
     public static SSLContext context(X509TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -141,7 +141,7 @@ public final class Egress {
         }
     }
 
-    /** @param store null for that of the Java runtime */
+    /** Returns a trust manager for a key store, or for that of the Java runtime if {@code store} is null. */
     static X509TrustManager verifier(@Nullable KeyStore store) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);

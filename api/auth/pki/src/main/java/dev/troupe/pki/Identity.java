@@ -34,17 +34,17 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
         return Pem.certificate(certificate);
     }
 
-    /** The key as PKCS#8, which every version of Troupe reads: for its own files and for other nodes. */
+    /** Returns the key as PKCS#8, which every version of Troupe reads: for its own files and for other nodes. */
     public String keyPem() {
         return Pem.of("PRIVATE KEY", key.getEncoded());
     }
 
-    /** The key as SEC 1, for kubeconfigs: fabric8's client takes every key in PKCS#8 for an RSA key. */
+    /** Returns the key as SEC 1, for kubeconfigs: fabric8's client takes every key in PKCS#8 for an RSA key. */
     public String sec1KeyPem() {
         return Sec1Key.pem(this);
     }
 
-    /** Whether both files exist and have content. A power failure may have left them empty. */
+    /** Returns whether both files exist and have content. A power failure may have left them empty. */
     static boolean isStored(Path certificateFile, Path keyFile) throws IOException {
         return Files.exists(certificateFile)
                 && Files.exists(keyFile)
@@ -92,12 +92,12 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** TLS as client and server that presents this certificate and trusts only certificates of the given CA. */
+    /** Returns a TLS context for clients and servers that presents this certificate, and trusts only the given CA. */
     public SSLContext tls(X509Certificate authority, InstantSource clock) {
         return tls(Authorities.of(authority), clock);
     }
 
-    /** The same for CAs that may change. */
+    /** Returns a TLS context that presents this certificate, and trusts CAs that may change. */
     public SSLContext tls(Authorities authorities, InstantSource clock) {
         List<X509Certificate> all = authorities.certificates();
         X509Certificate issuer = all.size() == 1
@@ -112,7 +112,7 @@ public record Identity(X509Certificate certificate, PrivateKey key) {
         }
     }
 
-    /** Present this certificate, followed by those of its issuers, in TLS connections. */
+    /** Returns key managers that present this certificate, followed by those of its issuers. */
     public KeyManager[] keyManagers(X509Certificate... issuers) {
         try {
             // A store of the type PKCS12 encrypts the key slowly on purpose. This one only exists in memory.

@@ -79,7 +79,7 @@ public final class KubeconfigContext {
      * Those of a context in several files. As for kubectl, the first file that has a name or a {@code current-context} counts.
      * A single file with one cluster needs no context.
      *
-     * @param name of the context; empty for the current one
+     * @param name the name of the context; empty for the current one
      */
     public static KubeconfigContext merged(List<Path> files, String name) throws IOException {
         List<Entry> configs = new ArrayList<>();
@@ -153,7 +153,7 @@ public final class KubeconfigContext {
     /**
      * A kubeconfig with only this context, for another URL of its cluster. It works in any folder.
      *
-     * @param name for its cluster, user and context
+     * @param name the name for its cluster, user and context
      */
     public ObjectNode standalone(String name, String server) {
         ObjectNode config = Json.object().put("apiVersion", "v1").put("kind", "Config");

@@ -65,7 +65,7 @@ public final class NodeIdentity {
      * Reads the node's identity from its directory. Creates it if it is missing, and replaces it if it expires within
      * 30 days, lacks an address or the role, or was signed by another CA.
      *
-     * @param authority with its key
+     * @param authority the CA, with its key
      * @param name the node's name in the API
      * @param addresses the IP addresses for connections from other nodes
      * @throws IOException if the files cannot be read or written
@@ -130,7 +130,7 @@ public final class NodeIdentity {
                 && names.stream().map(CertificateAuthority::plain).allMatch(alternativeNames(certificate)::contains);
     }
 
-    /** Whether the CA has issued the certificate to this node, in either role, and it has not expired. */
+    /** Returns whether the CA has issued the certificate to this node, in either role, and it has not expired. */
     public static boolean isOfNode(
             X509Certificate certificate, String name, CertificateAuthority authority, Instant now) {
         try {
@@ -143,7 +143,7 @@ public final class NodeIdentity {
         }
     }
 
-    /** Whether the key matches the certificate; it may not after a crash between writing the two files. */
+    /** Returns whether the key matches the certificate; it may not after a crash between writing the two files. */
     public static boolean isPair(Identity identity) {
         byte[] proof = {1};
         try {
@@ -159,7 +159,7 @@ public final class NodeIdentity {
         }
     }
 
-    /** The IP addresses in a certificate. */
+    /** Returns the IP addresses in a certificate. */
     public static List<String> addresses(X509Certificate certificate) {
         try {
             Collection<List<?>> entries = certificate.getSubjectAlternativeNames();
@@ -174,7 +174,7 @@ public final class NodeIdentity {
         }
     }
 
-    /** The DNS names and IP addresses in a certificate. */
+    /** Returns the DNS names and IP addresses in a certificate. */
     public static Set<String> alternativeNames(X509Certificate certificate) {
         Set<String> names = new HashSet<>();
         try {
@@ -194,7 +194,7 @@ public final class NodeIdentity {
         return entry.get(0).equals(IP_ADDRESS) ? Authority.canonical(name) : name;
     }
 
-    /** Whether a certificate names a control node. Does not verify it. */
+    /** Returns whether a certificate names a control node. This does not verify it. */
     public static boolean isOfControlNode(X509Certificate certificate) {
         return SubjectName.of(X500Name.getInstance(
                         certificate.getSubjectX500Principal().getEncoded()))

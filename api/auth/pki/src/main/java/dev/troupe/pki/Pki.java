@@ -50,14 +50,14 @@ public record Pki(
             "localhost");
     private static final List<String> SERVICE_ADDRESSES = List.of("127.0.0.1", "10.96.0.1");
 
-    /** The CA that signs now. A rotation replaces it, so do not keep it. */
+    /** Returns the CA that signs now. A rotation replaces it, so do not keep it. */
     public CertificateAuthority authority() {
         return new CertificateAuthority(authorityFile.get());
     }
 
     /**
-     * What the API server sends after its certificate. Clients that know only an earlier CA need the first ones; machines that join
-     * know only the hash of the CA's key, and need the last one.
+     * Returns the certificates that the API server sends after its own. Clients that know only an earlier CA need the first
+     * ones. Machines that join know only the hash of the CA's key, and need the last one.
      */
     public List<X509Certificate> issuers(X509Certificate server) {
         X509Certificate issuer =
@@ -72,12 +72,12 @@ public record Pki(
         }
     }
 
-    /** The API server's current identity. */
+    /** Returns the API server's current identity. */
     public Identity server() {
         return serverFile.get();
     }
 
-    /** The administrator's current identity. */
+    /** Returns the administrator's current identity. */
     public Identity admin() {
         return adminFile.get();
     }

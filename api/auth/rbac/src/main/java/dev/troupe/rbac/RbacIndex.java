@@ -104,7 +104,7 @@ public final class RbacIndex {
     /**
      * The name of a user or group; service accounts are users with a long name.
      *
-     * @param namespace of the binding, and of service accounts without one
+     * @param namespace the namespace of the binding, and of service accounts without one
      */
     static String subject(JsonNode subject, String namespace) {
         String name = Json.text(subject, "name");
@@ -131,7 +131,7 @@ public final class RbacIndex {
     /**
      * The grant that allows a request.
      *
-     * @param namespace of the request; empty for the cluster scope and for all namespaces
+     * @param namespace the namespace of the request; empty for the cluster scope and for all namespaces
      */
     public Optional<Grant> allowedBy(UserInfo caller, String namespace, AccessAttributes request) {
         Grant[] found = new Grant[1];

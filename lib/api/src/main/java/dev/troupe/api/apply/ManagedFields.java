@@ -33,7 +33,7 @@ public final class ManagedFields {
      * @param after the resulting object. Its managedFields come from the client: valid entries are used, {@code []} or
      *     {@code [{}]} reset the field, and those of {@code before} replace them if they are absent, invalid, or
      *     written through a subresource
-     * @param schema the kind's
+     * @param schema the schema of the kind
      * @param manager the {@code fieldManager} parameter or, without one, the client's name
      * @param subresource {@code status}, {@code scale}, …; empty for the object itself
      * @param apiVersion the API version of the request's fields

@@ -36,7 +36,7 @@ public final class ServerSideApply {
      * @param live the object in its normal form, null if it does not exist yet; not changed
      * @param config the fields that the manager applies; not changed. With a subresource, all except the
      *     fields of that are ignored
-     * @param schema the kind's
+     * @param schema the schema of the kind
      * @param manager the {@code fieldManager} parameter
      * @param force whether to take fields from their other owners instead of refusing
      * @param subresource {@code status}, {@code scale}, …; empty for the object itself

@@ -11,7 +11,7 @@ import java.util.List;
  * One object of a manifest file.
  *
  * @param origin its place, as {@code web.yaml, document 2}
- * @param object with apiVersion, kind, and a name or generateName
+ * @param object the object, which has apiVersion, kind, and a name or generateName
  */
 public record ManifestDocument(String origin, ObjectNode object) {
     private static final List<String> IDENTITY = List.of(

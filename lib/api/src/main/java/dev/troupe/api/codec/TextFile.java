@@ -21,7 +21,7 @@ public final class TextFile {
 
     private TextFile() {}
 
-    /** @throws IOException with the file, and with the line of bytes that are no characters */
+    /** Reads a file. If it has invalid characters, the exception names the file and the line. */
     public static String read(Path file) throws IOException {
         try {
             return decode(bytes(file));
@@ -30,13 +30,13 @@ public final class TextFile {
         }
     }
 
-    /** The content of a file. Unlike the JDK's, each error names the file. */
+    /** Returns the content of a file. Unlike the JDK's errors, each error names the file. */
     public static byte[] bytes(Path file) throws IOException {
         requireReadable(file);
         return Files.readAllBytes(file);
     }
 
-    /** For a file of any format that is read later. Fails with its name and the cause if there is nothing to read. */
+    /** Checks a file that is read later, and fails with its name and the cause if there is nothing to read. */
     public static void requireContent(Path file) throws IOException {
         requireReadable(file);
         if (Files.isRegularFile(file) && Files.size(file) == 0) {
@@ -44,7 +44,7 @@ public final class TextFile {
         }
     }
 
-    /** As {@link #requireContent}, for a file that may be empty. */
+    /** Works like {@link #requireContent}, for a file that may be empty. */
     public static void requireReadable(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new FileSystemException(file.toString(), null, "Is a directory");
@@ -52,7 +52,7 @@ public final class TextFile {
         file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
     }
 
-    /** @throws IllegalArgumentException with the line of bytes that are no characters */
+    /** Decodes a text. Invalid characters cause an {@link IllegalArgumentException} that names their line. */
     public static String decode(byte[] content) {
         return decode(content, flaw -> {
             throw new IllegalArgumentException(flaw);
@@ -75,7 +75,7 @@ public final class TextFile {
         return text.startsWith(MARK) ? text.substring(MARK.length()) : text;
     }
 
-    /** The encoding. Without a mark, a zero in the first character shows UTF-16. */
+    /** Returns the encoding. Without a mark, a zero in the first character shows UTF-16. */
     public static Charset charset(byte[] content) {
         if (content.length < 2) {
             return StandardCharsets.UTF_8;

@@ -85,7 +85,7 @@ public final class Quantity implements Comparable<Quantity> {
         return of(number(text, numberEnd), suffix);
     }
 
-    /** As {@link #parse}, null instead of an exception. */
+    /** Works like {@link #parse}, but returns null for an invalid text. */
     public static @Nullable Quantity parseOrNull(String text) {
         if (text.isEmpty()) {
             return null; // an absent field, for which an exception would cost too much
@@ -97,60 +97,60 @@ public final class Quantity implements Comparable<Quantity> {
         }
     }
 
-    /** A whole number, written with decimal suffixes. */
+    /** Creates a whole number, which is written with decimal suffixes. */
     public static Quantity of(long value) {
         return new Quantity(BigDecimal.valueOf(value), Style.DECIMAL);
     }
 
-    /** A number of bytes, written with binary suffixes. */
+    /** Creates a number of bytes, which is written with binary suffixes. */
     public static Quantity ofBytes(long bytes) {
         return new Quantity(BigDecimal.valueOf(bytes), Style.BINARY);
     }
 
-    /** Thousandths, written with decimal suffixes: {@code ofMillis(1500)} is {@code 1500m}. */
+    /** Creates a quantity from thousandths, with decimal suffixes: {@code ofMillis(1500)} is {@code 1500m}. */
     public static Quantity ofMillis(long thousandths) {
         return new Quantity(BigDecimal.valueOf(thousandths, 3), Style.DECIMAL);
     }
 
     /**
-     * The canonical format that Kubernetes returns for {@code text}: {@code 1000m} is {@code 1}. Throws as
+     * Returns the canonical format that Kubernetes returns for {@code text}: {@code 1000m} is {@code 1}. It throws like
      * {@link #parse}.
      */
     public static String canonical(String text) {
         return parse(text).toString();
     }
 
-    /** The amount as a whole number, rounded away from zero; limited to the range of long. */
+    /** Returns the amount as a whole number, rounded away from zero and limited to the range of long. */
     public long value() {
         return rounded(amount);
     }
 
-    /** The amount in thousandths, rounded away from zero; limited to the range of long. */
+    /** Returns the amount in thousandths, rounded away from zero and limited to the range of long. */
     public long milliValue() {
         return rounded(amount.movePointRight(3));
     }
 
-    /** The amount rounded away from zero to whole thousandths, in the same notation. */
+    /** Returns the amount rounded away from zero to whole thousandths, in the same notation. */
     public Quantity roundedToMillis() {
         return amount.scale() <= 3 ? this : new Quantity(amount.setScale(3, RoundingMode.UP), style);
     }
 
-    /** The amount, possibly with less precision. */
+    /** Returns the amount, possibly with less precision. */
     public double doubleValue() {
         return amount.doubleValue();
     }
 
-    /** The sum, in this quantity's notation (in the other's if this one is zero). */
+    /** Returns the sum, in this quantity's notation (in the other's if this one is zero). */
     public Quantity add(Quantity other) {
         return new Quantity(amount.add(other.amount), isZero() ? other.style : style);
     }
 
-    /** The difference, in this quantity's notation (in the other's if this one is zero). */
+    /** Returns the difference, in this quantity's notation (in the other's if this one is zero). */
     public Quantity subtract(Quantity other) {
         return new Quantity(amount.subtract(other.amount), isZero() ? other.style : style);
     }
 
-    /** -1, 0 or 1. */
+    /** Returns -1, 0 or 1 for a negative amount, zero or a positive amount. */
     public int signum() {
         return amount.signum();
     }
@@ -174,7 +174,7 @@ public final class Quantity implements Comparable<Quantity> {
         return amount.stripTrailingZeros().hashCode();
     }
 
-    /** The canonical form: no fraction, and the largest suffix that keeps the amount exact. */
+    /** Returns the canonical form: no fraction, and the largest suffix that keeps the amount exact. */
     @Override
     public String toString() {
         if (isZero()) {

@@ -82,7 +82,7 @@ public final class LabelSelector {
         return of(requirements);
     }
 
-    /** Whether an object with these labels is selected. */
+    /** Returns whether an object with these labels is selected. */
     public boolean matches(Map<String, String> labels) {
         for (Requirement requirement : requirements) {
             if (!requirement.accepts(labels.get(requirement.key()))) {
@@ -92,7 +92,7 @@ public final class LabelSelector {
         return !nothing;
     }
 
-    /** As {@link #matches(Map)}, for {@code metadata.labels} of a tree, which may be absent. */
+    /** Works like {@link #matches(Map)}, for {@code metadata.labels} of a tree, which may be absent. */
     public boolean matches(JsonNode labels) {
         for (Requirement requirement : requirements) {
             JsonNode value = labels.get(requirement.key());
@@ -103,12 +103,12 @@ public final class LabelSelector {
         return !nothing;
     }
 
-    /** Whether every object is selected. */
+    /** Returns whether every object is selected. */
     public boolean isEmpty() {
         return requirements.length == 0 && !nothing;
     }
 
-    /** The requirements, sorted by key. */
+    /** Returns the requirements, sorted by key. */
     public List<Requirement> requirements() {
         return List.of(requirements);
     }
@@ -125,7 +125,7 @@ public final class LabelSelector {
         return requirements().hashCode();
     }
 
-    /** The text format; {@link #parse} accepts it. */
+    /** Returns the text format, which {@link #parse} accepts. */
     @Override
     public String toString() {
         return requirements().stream().map(Requirement::toString).collect(Collectors.joining(","));

@@ -13,7 +13,7 @@ public final class AffinityView {
         this.tree = tree;
     }
 
-    /** @param weight from 1 to 100 */
+    /** @param weight the weight of the term, from 1 to 100 */
     public record PreferredNodes(int weight, NodeSelectorTerm preference) {}
 
     /** The required terms of {@code nodeAffinity}, of which one must match; null if any node will do. */

@@ -21,7 +21,7 @@ public final class ConditionView {
         return Json.text(tree, "type");
     }
 
-    /** {@code True}, {@code False} or {@code Unknown}; empty if the condition does not exist. */
+    /** Returns {@code True}, {@code False} or {@code Unknown}, or an empty string if the condition does not exist. */
     public String status() {
         return Json.text(tree, "status");
     }

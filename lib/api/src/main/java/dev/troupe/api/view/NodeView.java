@@ -28,13 +28,13 @@ public final class NodeView {
         return metadata().annotation(FOREIGN_NETWORK).equals("true");
     }
 
-    /** Whether it is not Ready only because the user has not installed a network plugin yet. */
+    /** Returns whether it is not Ready only because the user has not installed a network plugin yet. */
     public boolean awaitsNetworkPlugin() {
         ConditionView ready = status().condition("Ready");
         return hasForeignNetwork() && ready.isFalse() && ready.message().startsWith(NO_NETWORK);
     }
 
-    /** Whether its agent works: it is Ready, or {@link #awaitsNetworkPlugin}. */
+    /** Returns whether its agent works: it is Ready, or {@link #awaitsNetworkPlugin}. */
     public boolean isWorking() {
         return status().isReady() || awaitsNetworkPlugin();
     }

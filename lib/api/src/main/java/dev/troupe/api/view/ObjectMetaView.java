@@ -18,7 +18,7 @@ public final class ObjectMetaView {
         this.tree = tree;
     }
 
-    /** @param object the whole object, not its field {@code metadata} */
+    /** Returns the metadata of an object. Pass the whole object, not its field {@code metadata}. */
     public static ObjectMetaView of(JsonNode object) {
         return new ObjectMetaView(object.path("metadata"));
     }
@@ -35,7 +35,7 @@ public final class ObjectMetaView {
         return Json.text(tree, "uid");
     }
 
-    /** Empty in the view of a stored object, which has its revision beside its text. */
+    /** Returns the resourceVersion. It is empty for a stored object, which keeps its revision beside its text. */
     public String resourceVersion() {
         return Json.text(tree, "resourceVersion");
     }
@@ -44,12 +44,12 @@ public final class ObjectMetaView {
         return tree.path("generation").asLong();
     }
 
-    /** The epoch for an object that is not created yet. */
+    /** Returns the time of creation, or the epoch if the object is not created yet. */
     public Instant creationTimestamp() {
         return Objects.requireNonNullElse(ViewFields.time(tree.path("creationTimestamp")), Instant.EPOCH);
     }
 
-    /** RFC 3339 in UTC. These strings sort as their times do, so an order by age needs no parsing. */
+    /** Returns the time of creation as RFC 3339 in UTC. These strings sort like their times, so they need no parsing. */
     public String creationTimestampText() {
         return Json.text(tree, "creationTimestamp");
     }
@@ -58,7 +58,7 @@ public final class ObjectMetaView {
         return ViewFields.time(tree.path("deletionTimestamp"));
     }
 
-    /** Whether the object has a {@link #deletionTimestamp}. */
+    /** Returns whether the object has a {@link #deletionTimestamp}. */
     public boolean isTerminating() {
         return tree.hasNonNull("deletionTimestamp");
     }
@@ -75,12 +75,12 @@ public final class ObjectMetaView {
         return ViewFields.strings(tree.path("annotations"));
     }
 
-    /** The value of one annotation; empty without it. */
+    /** Returns the value of an annotation, or an empty string if it is absent. */
     public String annotation(String key) {
         return Json.text(tree.path("annotations"), key);
     }
 
-    /** One of Troupe's annotations that users set, as {@link TroupeAnnotations#value} reads it. */
+    /** Returns one of Troupe's annotations that users set, as {@link TroupeAnnotations#value} reads it. */
     public String setting(String key) {
         return TroupeAnnotations.value(key, annotation(key));
     }

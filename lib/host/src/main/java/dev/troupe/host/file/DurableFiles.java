@@ -78,19 +78,19 @@ public final class DurableFiles {
         }
     }
 
-    /** Gives a finished file, or a folder with its content, its name. A file of this name is replaced. */
+    /** Gives a finished file or folder its final name, and replaces a file that has this name. */
     public static void rename(Path draft, Path target) throws IOException {
         FileTrees.force(draft);
         move(draft, target);
     }
 
-    /** As {@link #rename}, without opening any file: for a folder that may contain sockets or damaged files. */
+    /** Works like {@link #rename}, but opens no file. Use it for a folder that may contain sockets or damaged files. */
     public static void move(Path source, Path target) throws IOException {
         Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
         FileTrees.forceOne(parent(target));
     }
 
-    /** As {@link Files#createDirectories}. A file is lost with its folder, so this must be durable too. */
+    /** Works like {@link Files#createDirectories}, but durably, because a file is lost with its folder. */
     public static void createDirectories(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             createDirectories(parent(folder));

@@ -25,7 +25,7 @@ public final class FileTrees {
         }
     }
 
-    /** The same for one file, or for the names in one directory. */
+    /** Writes one file, or the names in one directory, to the disk. */
     public static void forceOne(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             file.force(true);
@@ -53,10 +53,7 @@ public final class FileTrees {
         }
     }
 
-    /**
-     * As {@link #delete}, for a folder that an administrator may have given a disk of its own: that is emptied, and stays
-     * mounted.
-     */
+    /** Works like {@link #delete}, but if the folder is itself a mount point, it is emptied and stays mounted. */
     public static void deleteOrEmpty(Path root) throws IOException {
         if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS) && isMountPoint(root)) {
             deleteContent(root);

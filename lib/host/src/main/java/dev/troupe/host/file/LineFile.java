@@ -8,7 +8,7 @@ public interface LineFile extends Closeable {
     /**
      * Appends a line completely, or not at all if it fails.
      *
-     * @param line with its line feed
+     * @param line the line, with its line feed
      */
     void write(byte[] line) throws IOException;
 }

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  * second.
  */
 public final class ElasticDeadline {
-    /** A process that computes for ever must fail too. */
+    /** The slowdown is limited, because a process that computes for ever must fail too. */
     static final int MAX_SLOWDOWN = 30;
 
     private static final long SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -37,12 +37,12 @@ public final class ElasticDeadline {
         this.sampledAtNanos = clock.getAsLong();
     }
 
-    /** A limit for work of this JVM and of its descendants. */
+    /** Returns a limit for work of this JVM and of its descendants. */
     public static ElasticDeadline after(Duration limit) {
         return after(limit, ProcessHandle.current());
     }
 
-    /** A limit for work of a process and of its descendants. */
+    /** Returns a limit for work of a process and of its descendants. */
     public static ElasticDeadline after(Duration limit, ProcessHandle worker) {
         return new ElasticDeadline(
                 limit,
@@ -50,7 +50,7 @@ public final class ElasticDeadline {
                 () -> Activity.isWorking(worker) ? MAX_SLOWDOWN : Activity.tasksPerProcessor());
     }
 
-    /** Whether the time is up. Reads {@code /proc} about once a second, and never during the first one. */
+    /** Returns whether the time is up. It reads {@code /proc} about once a second, and never during the first one. */
     public boolean hasPassed() {
         long now = clock.getAsLong();
         long elapsed = now - sampledAtNanos;
@@ -62,7 +62,7 @@ public final class ElasticDeadline {
         return leftNanos <= 0;
     }
 
-    /** As {@link Future#get(long, TimeUnit)}, until this deadline. */
+    /** Works like {@link Future#get(long, TimeUnit)}, and waits until this deadline. */
     public <T> T await(Future<T> result) throws InterruptedException, ExecutionException, TimeoutException {
         while (true) {
             try {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record Installation(Path home) {
     private static final Path INSTALLED_CLUSTER = Path.of("/var/lib/troupe/local");
 
-    /** The one of this JVM. */
+    /** Returns the installation from which this JVM runs. */
     public static Installation current() {
         return new Installation(Path.of(System.getProperty("troupe.home", ".")));
     }
@@ -27,7 +27,7 @@ public record Installation(Path home) {
         return Files.isDirectory(home.resolve("runtime"));
     }
 
-    /** The folder of the jars and of the JVM's cache. In a checkout each build has its own. */
+    /** Returns the folder of the jars and of the JVM's cache. In a checkout each build has its own. */
     public Path program() {
         if (packaged()) {
             return home;
@@ -40,7 +40,7 @@ public record Installation(Path home) {
         }
     }
 
-    /** The class path of nodes' JVMs: the launcher's, otherwise that of the build, otherwise this JVM's. */
+    /** Returns the class path of nodes' JVMs: the launcher's, otherwise that of the build, otherwise this JVM's. */
     public String classPath() {
         String given = System.getProperty("troupe.class-path");
         if (given != null) {
@@ -59,7 +59,7 @@ public record Installation(Path home) {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The command line that runs a command of this program in another process. */
+    /** Returns the command line that runs a command of this program in another process. */
     public List<String> command(String... arguments) {
         String path = classPath();
         List<String> command = new ArrayList<>(List.of(
@@ -82,7 +82,7 @@ public record Installation(Path home) {
         return command;
     }
 
-    /** The default folder of a local cluster's state: the same for every user of an installed Troupe. */
+    /** Returns the default folder of a local cluster's state: the same for every user of an installed Troupe. */
     public Path localCluster() {
         return packaged() ? INSTALLED_CLUSTER : home.resolve(".troupe");
     }

@@ -37,24 +37,24 @@ public final class Programs {
 
     private Programs() {}
 
-    /** A program that works on this host only. */
+    /** Prepares a program that works only on this host. */
     public static ProcessBuilder local(List<String> command) {
         return keeping(command, Programs::isUsual);
     }
 
-    /** As {@link #local(List)}. */
+    /** Works like {@link #local(List)}. */
     public static ProcessBuilder local(String... command) {
         return local(Arrays.asList(command));
     }
 
-    /** A program that also downloads, as containerd does images. */
+    /** Prepares a program that also downloads, such as containerd. */
     public static ProcessBuilder fetching(List<String> command) {
         ProcessBuilder builder = keeping(command, name -> isUsual(name) || OUTSIDE.contains(name));
         ProxyRules.excludeClusterIn(builder.environment());
         return builder;
     }
 
-    /** Whether a running program has the proxies and CAs that {@link #fetching} would give it now. */
+    /** Returns whether a running program has the proxies and CAs that {@link #fetching} would give it now. */
     public static boolean fetchesAlike(ProcessHandle running) throws IOException {
         byte[] variables = Files.readAllBytes(Path.of("/proc", Long.toString(running.pid()), "environ"));
         Set<String> has = Arrays.stream(new String(variables, StandardCharsets.UTF_8).split("\0"))
@@ -66,12 +66,15 @@ public final class Programs {
                 .collect(Collectors.toSet()));
     }
 
-    /** A program that the user has chosen, such as a credential plugin. It ends before its caller, and gets all variables. */
+    /**
+     * Prepares a program that the user has chosen, such as a credential plugin. It ends before its caller, and gets all
+     * variables.
+     */
     public static ProcessBuilder ofUser(List<String> command) {
         return keeping(command, _ -> true);
     }
 
-    /** A JVM that runs Troupe, with the variables that its own child programs need. */
+    /** Prepares a JVM that runs Troupe, with the variables that its own child programs need. */
     public static ProcessBuilder node(List<String> command) {
         return keeping(command, name -> isUsual(name) || OUTSIDE.contains(name) || JVM.contains(name));
     }

@@ -29,7 +29,7 @@ public final class Subprocess {
             return exitCode == 0;
         }
 
-        /** All its output, for messages. */
+        /** Returns all output of the program, for use in messages. */
         public String said() {
             return (output + errors).strip();
         }
@@ -40,12 +40,12 @@ public final class Subprocess {
         boolean forEnd(Process process, Duration limit) throws InterruptedException;
     }
 
-    /** As {@link #run(List, String)}, without input. */
+    /** Works like {@link #run(List, String)}, without input. */
     public static Result run(String... command) throws IOException {
         return run(List.of(command), "");
     }
 
-    /** As {@link #run(List, String, Duration)}, with the usual limit as an {@link ElasticDeadline}. */
+    /** Works like {@link #run(List, String, Duration)}, with the usual limit as an {@link ElasticDeadline}. */
     public static Result run(List<String> command, String input) throws IOException {
         return runElastic(command, input, USUAL_LIMIT);
     }
@@ -64,7 +64,7 @@ public final class Subprocess {
         return true;
     }
 
-    /** As {@link #output(List, String)}, without input. */
+    /** Works like {@link #output(List, String)}, without input. */
     public static String output(String... command) throws IOException {
         return output(List.of(command), "");
     }
@@ -85,14 +85,14 @@ public final class Subprocess {
     /**
      * Runs {@code command} to its end. Kills it with its descendants after {@code limit}.
      *
-     * @param input for its standard input
+     * @param input the text for its standard input
      * @throws IOException if it cannot be started, or this thread is interrupted
      */
     public static Result run(List<String> command, String input, Duration limit) throws IOException {
         return run(Programs.local(command), input, limit);
     }
 
-    /** As {@link #run(List, String, Duration)}, for a program with its own environment or working directory. */
+    /** Works like {@link #run(List, String, Duration)}, for a program with its own environment or working directory. */
     public static Result run(ProcessBuilder program, String input, Duration limit) throws IOException {
         return run(program, input, limit, (process, most) -> process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS));
     }

@@ -17,22 +17,22 @@ public final class TerminalText {
 
     private TerminalText() {}
 
-    /** A line of a program's output without its colours and other sequences. Other control characters are escaped. */
+    /** Returns a line of a program's output without its colours and other sequences. Other control characters are escaped. */
     public static String withoutSequences(String line) {
         return isPlain(line) ? line : lines(SEQUENCE.matcher(line).replaceAll(""));
     }
 
-    /** A text that stays in one line. */
+    /** Returns a text that stays in one line. */
     public static String line(String text) {
         return lines(text).replace("\n", "\\n").replace("\t", "\\t");
     }
 
-    /** A text whose further lines are indented, so that none looks like the beginning of another message. */
+    /** Returns a text whose further lines are indented, so that none looks like the beginning of another message. */
     public static String message(String text) {
         return UNINDENTED.matcher(lines(text)).replaceAll("\n  ");
     }
 
-    /** A text that keeps its line feeds and tabs. */
+    /** Returns a text that keeps its line feeds and tabs. */
     public static String lines(String text) {
         if (isPlain(text)) {
             return text;
@@ -49,7 +49,7 @@ public final class TerminalText {
         return shown.toString();
     }
 
-    /** Whether {@link #lines} leaves a text as it is. */
+    /** Returns whether {@link #lines} leaves a text as it is. */
     public static boolean isPlain(String text) {
         return text.chars().noneMatch(TerminalText::acts);
     }

@@ -38,7 +38,7 @@ public interface Controller {
             this(objects, feed, events, clock, SplittableRandom::new);
         }
 
-        /** The same with numbers that a simulation or a test can repeat. */
+        /** Returns the same context with random numbers that a simulation or a test can repeat. */
         public Context drawingFrom(RandomGenerator random) {
             return new Context(objects, feed, events, clock, () -> random);
         }

@@ -19,12 +19,15 @@ public record Change(
         DELETED
     }
 
-    /** The same change of an object in another form. */
+    /** Returns the same change with another form of the object. */
     public Change with(StoredObject other) {
         return new Change(type, other, previous);
     }
 
-    /** Whether a restoration has put an earlier version in the place of a later one. Only a worker that runs through it sees that. */
+    /**
+     * Returns whether a restoration has replaced a version by an earlier one. Only a worker that keeps running
+     * meanwhile sees that.
+     */
     public boolean wentBack() {
         return previous != null && previous.revision() > object.revision();
     }

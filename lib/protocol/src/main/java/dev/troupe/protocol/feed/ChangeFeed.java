@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ChangeFeed {
 
-    /** The highest revision that this node has applied. All changes up to it are visible here. */
+    /** Returns the highest revision that this node has applied. All changes up to it are visible here. */
     long head();
 
     /** Completes once {@link #head()} has reached {@code revision}. A caller that gives up may fail the result. */
@@ -22,16 +22,16 @@ public interface ChangeFeed {
     /** Reads the committed head from the database, and completes with it when this node has applied it. */
     CompletionStage<Long> catchUp();
 
-    /** The object in this node's view. */
+    /** Returns the object in this node's view. */
     Optional<StoredObject> find(ResourceKey key);
 
-    /** The matching objects in key order, and the revision of this state. */
+    /** Returns the matching objects in key order, and the revision of this state. */
     Listing list(FeedFilter filter);
 
     /**
-     * A part of {@link #list}, which need not read the other objects.
+     * Returns a part of {@link #list}, which need not read the other objects.
      *
-     * @param after the key after which it begins; of the filter's resource
+     * @param after the key after which the part begins, which belongs to the filter's resource
      * @param about how many objects it should have, at least 1; it may have more or fewer
      */
     default Part listAfter(FeedFilter filter, ResourceKey after, int about) {

@@ -7,7 +7,7 @@ public final class Era {
 
     private Era() {}
 
-    /** The first revision of the era of a revision. */
+    /** Returns the first revision of the era of a revision. */
     public static long start(long revision) {
         return revision / SIZE * SIZE;
     }

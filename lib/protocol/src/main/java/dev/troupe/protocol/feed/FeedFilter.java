@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * checks the rest.
  *
  * @param resource the group resource
- * @param namespace null for all
- * @param name null for all
+ * @param namespace the namespace, or null for all
+ * @param name the name, or null for all
  * @param nodeName only objects with this {@code spec.nodeName}; null for all
  * @param controller only objects that the owner with this uid controls, or nobody; null for all
  * @param matches label and field selectors, cheap and free of side effects
@@ -23,7 +23,7 @@ public record FeedFilter(
         @Nullable String controller,
         Predicate<StoredObject> matches) {
 
-    /** All objects of a resource. */
+    /** Returns a filter that selects all objects of a resource. */
     public static FeedFilter of(String resource) {
         return new FeedFilter(resource, null, null, null, null, object -> true);
     }
@@ -48,7 +48,7 @@ public record FeedFilter(
         return new FeedFilter(resource, namespace, name, nodeName, controller, matches);
     }
 
-    /** Whether the object matches. */
+    /** Returns whether the object matches. */
     public boolean test(StoredObject object) {
         return object.key().resource().equals(resource)
                 && (namespace == null || object.key().namespace().equals(namespace))

@@ -17,7 +17,7 @@ public record Cause(String reason, long revision, String note) {
         note = note.length() > MAX_NOTE_CHARS ? note.substring(0, MAX_NOTE_CHARS) : note;
     }
 
-    /** The same cause with a detail, of which the first 400 characters are kept. */
+    /** Returns the same cause with a detail, of which the first 400 characters are kept. */
     public Cause noting(String detail) {
         return new Cause(reason, revision, detail);
     }

@@ -16,7 +16,7 @@ public interface EntityJournal {
      * Lets the next recovery of an entity find nothing without a query, if nothing in this node's memory speaks against
      * that. If the name does have entries, the first write fails as {@link Outdated}.
      *
-     * @param path of the object's key
+     * @param path the path of the object's key
      * @return whether the recovery will do so
      */
     boolean assumeNew(String path);

@@ -53,7 +53,7 @@ public final class EntryCodec {
     /** The parts of an entry that the feed needs. */
     public record Change(ChangeType type, StoredObject object) {}
 
-    /** The bytes of an entry. */
+    /** Returns the bytes of an entry. */
     public static byte[] encode(JournalEntry entry) {
         StoredObject object = entry.object();
         String path = object.key().path();
@@ -76,7 +76,7 @@ public final class EntryCodec {
         return row;
     }
 
-    /** The entry without its revision. */
+    /** Returns the entry without its revision. */
     public static JournalEntry decode(byte[] bytes, String version) {
         Change change = decodeChange(bytes, version);
         int eventStart = lineEnd(bytes, 0) + 1;
@@ -84,7 +84,7 @@ public final class EntryCodec {
         return new JournalEntry(change.type(), readEvent(Json.read(event)), change.object());
     }
 
-    /** The object and the type of its change, without the revision. */
+    /** Returns the object and the type of its change, without the revision. */
     public static Change decodeChange(byte[] bytes, String version) {
         if (!version.equals(VERSION) && !version.equals(ERASED)) {
             throw new IllegalArgumentException("a journal entry of version " + version + ", known is " + VERSION);
@@ -100,7 +100,7 @@ public final class EntryCodec {
         }
     }
 
-    /** The span that caused the write; null if it is not traced. */
+    /** Returns the span that caused the write, or null if it is not traced. */
     public static @Nullable String traceparent(byte[] bytes) {
         int begin = lineEnd(bytes, 0) + 1;
         int value = begin + TRACED.length;
@@ -114,7 +114,7 @@ public final class EntryCodec {
         return new String(bytes, value, end - value, StandardCharsets.UTF_8);
     }
 
-    /** The author of an entry, of which the first bytes suffice; empty if they do not. */
+    /** Returns the author of an entry from its first bytes, or an empty string if these do not contain it. */
     public static String user(byte[] begin) {
         String text = new String(begin, StandardCharsets.UTF_8);
         Matcher user = USER.matcher(text);

@@ -39,32 +39,32 @@ public final class JournalEntry {
         return type;
     }
 
-    /** What happened. */
+    /** Returns the event that describes what happened. */
     public ObjectEvent event() {
         return event;
     }
 
-    /** The object after the change, with its revision after the commit. */
+    /** Returns the object after the change, with its revision after the commit. */
     public StoredObject object() {
         return object;
     }
 
-    /** The position of this entry in the total order of all entries; 0 before the commit. */
+    /** Returns the position of this entry in the total order of all entries, or 0 before the commit. */
     public long revision() {
         return object.revision();
     }
 
-    /** The state of the entity after this entry. */
+    /** Returns the state of the entity after this entry. */
     public ObjectState state() {
         return state;
     }
 
-    /** Whether the object exists after this entry. */
+    /** Returns whether the object exists after this entry. */
     public boolean exists() {
         return type != ChangeType.DELETED;
     }
 
-    /** Whether this entry changes nothing but the status, and who manages its fields. */
+    /** Returns whether this entry changes nothing but the status, and who manages its fields. */
     public boolean changesOnlyStatus() {
         JsonNode patch = event.mergePatch();
         return exists()
@@ -85,12 +85,12 @@ public final class JournalEntry {
         }
     }
 
-    /** The span that caused this entry; null if it is not traced. */
+    /** Returns the span that caused this entry, or null if it is not traced. */
     public @Nullable String traceparent() {
         return traceparent;
     }
 
-    /** Sets that span, and returns this entry. */
+    /** Sets the span that caused this entry, and returns the entry. */
     public JournalEntry tracedBy(@Nullable String span) {
         traceparent = span;
         return this;

@@ -76,22 +76,22 @@ public enum Reason {
 
     private final String stored = name().toLowerCase(Locale.ROOT);
 
-    /** The reason of a cause; empty if only a later version knows it. */
+    /** Returns the reason of a cause, or empty if only a later version knows it. */
     public static Optional<Reason> of(Cause cause) {
         return Arrays.stream(values()).filter(reason -> reason.is(cause)).findFirst();
     }
 
-    /** Whether a cause has this reason. */
+    /** Returns whether a cause has this reason. */
     public boolean is(Cause cause) {
         return stored.equals(cause.reason());
     }
 
-    /** The cause in a row; 0 for none. */
+    /** Returns a cause with this reason in the row of a revision, which is 0 if there is no such row. */
     public Cause at(long revision) {
         return new Cause(stored, revision, "");
     }
 
-    /** The cause in the row that stored this state of an object. */
+    /** Returns the cause in the row that stored this state of an object. */
     public Cause at(StoredObject object) {
         return at(object.revision());
     }

@@ -24,7 +24,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  * <p>Thread-safe. All instances with the same logger and component count together, so each actor may have its own.
  */
 public final class FailureLog {
-    /** Causes that a component tells apart at one time. Further ones share one count. */
+    /** A component counts this many causes separately at one time. Further causes share one count. */
     static final int MAX_CAUSES = 32;
 
     private static final int MAX_CAUSE_CHARS = 2000;
@@ -75,13 +75,13 @@ public final class FailureLog {
         this.recent = RECENT_BY_SOURCE.computeIfAbsent(new Source(log, component), source -> new HashMap<>());
     }
 
-    /** Nodes start in any order. Until the timer runs, attempts to reach an absent control node are logged at DEBUG. */
+    /** Logs failures to reach a control node at DEBUG until the timer runs, because nodes start in any order. */
     public static void processStarts(Executor timer) {
         processStarts = true;
         timer.execute(() -> processStarts = false);
     }
 
-    /** The process stops in order. Calls that this cuts off are expected to fail, and are logged at DEBUG. */
+    /** Marks the start of a graceful shutdown. Calls that it cuts off are expected to fail, and are logged at DEBUG. */
     public static void processStops() {
         processStops = true;
     }
@@ -96,7 +96,7 @@ public final class FailureLog {
         warn(action, subject, Failures.text(unwrapped), isDefect(unwrapped) ? unwrapped : null);
     }
 
-    /** The same for a cause that is no exception. */
+    /** Logs a failure whose cause is not an exception. */
     public void warn(String action, Object subject, String cause) {
         warn(action, subject, cause, null);
     }

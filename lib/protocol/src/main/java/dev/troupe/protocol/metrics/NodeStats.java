@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * of its fields. Null stands for what is not measured.
  *
  * @param startedAt the start of the machine
- * @param pods by uid
+ * @param pods the figures of each pod, by its uid
  */
 public record NodeStats(
         Instant at,
@@ -56,13 +56,13 @@ public record NodeStats(
     /** A part of the node itself: {@code kubelet}, {@code runtime} or all {@code pods}. */
     public record SystemContainer(ContainerUsage usage, Memory memory) {}
 
-    /** @param containers by name */
+    /** @param containers the figures of each container, by its name */
     public record Pod(Instant startedAt, Map<String, Memory> containers, List<Interface> network, long processes) {}
 
     /**
      * The use of disks, which is measured less often.
      *
-     * @param pods by uid
+     * @param pods the figures of each pod, by its uid
      */
     public record Disks(
             Instant at, FileSystem node, @Nullable FileSystem images, Map<String, PodDisks> pods) {}
@@ -73,7 +73,7 @@ public record NodeStats(
 
     /**
      * @param rootfs each container's changes to its image, by name
-     * @param logs by container name
+     * @param logs the figures of each container's logs, by its name
      * @param ephemeral all that the pod has on the node's disk, without claims
      */
     public record PodDisks(

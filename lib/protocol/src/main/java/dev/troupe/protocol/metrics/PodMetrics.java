@@ -10,7 +10,7 @@ import java.util.List;
  * The usage of a pod's running containers. A pod is reported when all of them have been measured.
  *
  * @param uid distinguishes the pod from later ones of the same name
- * @param containers at least one
+ * @param containers the usage of each container; there is at least one
  */
 public record PodMetrics(ResourceKey pod, String uid, List<ContainerUsage> containers) {
 

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 /**
  * The recent requests of the built-in proxies to one pod. Each list has a number for each period, the current one first.
  *
- * @param errors those with a status from 500 on, or without an answer
+ * @param errors the requests with a status from 500 on, or without an answer
  */
 public record RequestCounts(List<Long> requests, List<Long> errors) {
     public static final Duration PERIOD = Duration.ofSeconds(10);

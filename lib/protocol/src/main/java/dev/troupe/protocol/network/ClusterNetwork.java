@@ -43,7 +43,7 @@ public record ClusterNetwork(
         NONE,
         WIREGUARD;
 
-        /** @throws IllegalArgumentException for an unknown name */
+        /** Parses the name of an encryption. An unknown name causes an {@link IllegalArgumentException}. */
         public static Encryption parse(String text) {
             return Arrays.stream(values())
                     .filter(known -> known.text().equals(text))
@@ -52,7 +52,7 @@ public record ClusterNetwork(
                             new IllegalArgumentException("the encryption must be none or wireguard, not " + text));
         }
 
-        /** The name in settings and options. */
+        /** Returns the name in settings and options. */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -65,12 +65,12 @@ public record ClusterNetwork(
         }
     }
 
-    /** An unencrypted network whose nodes have subnets of the usual sizes. */
+    /** Returns an unencrypted network whose nodes have subnets of the usual sizes. */
     public static ClusterNetwork of(String pods, String services) {
         return of(pods, services, ClusterCidr.USUAL_NODE_PREFIX, ClusterCidr.USUAL_NODE_PREFIX_V6);
     }
 
-    /** An unencrypted network. */
+    /** Returns an unencrypted network. */
     public static ClusterNetwork of(String pods, String services, int nodePrefixV4, int nodePrefixV6) {
         return new ClusterNetwork(
                 IpRanges.parse(pods), IpRanges.parse(services), nodePrefixV4, nodePrefixV6, Encryption.NONE);
@@ -113,7 +113,7 @@ public record ClusterNetwork(
                 .named(CONFIG_MAP.name());
     }
 
-    /** The data of the ConfigMap. */
+    /** Returns the data of the ConfigMap. */
     public SortedMap<String, String> data() {
         return new TreeMap<>(Map.of(
                 PODS, pods.toString(),
@@ -123,7 +123,7 @@ public record ClusterNetwork(
                 ENCRYPTION, encryption.text()));
     }
 
-    /** The families, the primary one first. */
+    /** Returns the families, the primary one first. */
     public List<IpFamily> families() {
         return pods.families();
     }
@@ -133,7 +133,7 @@ public record ClusterNetwork(
     }
 
     /**
-     * How each range of pods is divided, the primary one first.
+     * Returns how each range of pods is divided, the primary one first.
      *
      * @throws IllegalArgumentException if one cannot be divided
      */
@@ -143,13 +143,13 @@ public record ClusterNetwork(
                 .toList();
     }
 
-    /** How many nodes have a subnet of every family. */
+    /** Returns how many nodes have a subnet of every family. */
     public int nodes() {
         return podRanges().stream().mapToInt(ClusterCidr::nodes).min().orElseThrow();
     }
 
     /**
-     * All subnets of a node. It has the same place in both ranges, so nobody has to assign the second one.
+     * Returns all subnets of a node. It has the same place in both ranges, so nobody has to assign the second one.
      *
      * @param primary its subnet of the primary family
      * @throws IllegalArgumentException if the second range has no subnet at this place

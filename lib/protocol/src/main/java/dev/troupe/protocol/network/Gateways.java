@@ -50,21 +50,21 @@ public final class Gateways {
         List<StoredObject> in(String namespace);
     }
 
-    /** Whether Troupe serves the Gateways of this class. */
+    /** Returns whether Troupe serves the Gateways of this class. */
     public static boolean isOurs(StoredObject gatewayClass) {
         return Json.text(gatewayClass.view().path("spec"), "controllerName").equals(CONTROLLER);
     }
 
-    /** The name of a Gateway's class. */
+    /** Returns the name of a Gateway's class. */
     public static String className(StoredObject gateway) {
         return Json.text(gateway.view().path("spec"), "gatewayClassName");
     }
 
     /**
-     * The object that a reference names; empty if it is of another kind.
+     * Returns the object that a reference names, or empty if it is of another kind.
      *
-     * @param kind of the core group; also the default
-     * @param namespace of the object that contains the reference
+     * @param kind the expected kind of the core group, which is also the default
+     * @param namespace the namespace of the object that contains the reference
      */
     public static Optional<ResourceKey> target(JsonNode reference, String kind, String resource, String namespace) {
         String name = Json.text(reference, "name");
@@ -76,7 +76,7 @@ public final class Gateways {
                 : Optional.empty();
     }
 
-    /** Whether an object may refer to one of the core group: in its own namespace, or with a ReferenceGrant. */
+    /** Returns whether an object may refer to one of the core group: in its own namespace, or with a ReferenceGrant. */
     public static boolean mayRefer(StoredObject from, String toKind, ResourceKey to, Grants grants) {
         String namespace = from.key().namespace();
         Predicate<JsonNode> isSource = source -> Json.text(source, "group").equals(GROUP)
@@ -92,7 +92,7 @@ public final class Gateways {
                                 && spec.path("to").valueStream().anyMatch(isTarget));
     }
 
-    /** What every node needs to serve a Gateway: its ports, and the Secrets that its HTTPS listeners may use. */
+    /** Returns the objects that every node needs to serve a Gateway: its ports, and the Secrets of its HTTPS listeners. */
     public static Set<ResourceKey> needs(StoredObject gateway, ChangeFeed feed) {
         String name = className(gateway);
         if (name.isEmpty()

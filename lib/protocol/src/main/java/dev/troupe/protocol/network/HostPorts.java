@@ -21,7 +21,7 @@ public interface HostPorts {
 
     /**
      * @param owner the id of the pod's sandbox
-     * @param addresses the pod's, one of each family
+     * @param addresses the addresses of the pod, one of each family
      */
     record Forwarding(String owner, List<IpAddress> addresses, List<HostPort> ports) {
         public Forwarding {

@@ -45,13 +45,13 @@ public final class IngressClasses {
 
     private IngressClasses() {}
 
-    /** The class of an Ingress; empty if it has none. */
+    /** Returns the class of an Ingress, or an empty string if it has none. */
     public static String className(JsonNode ingress) {
         String name = Json.text(ingress.path("spec"), "ingressClassName");
         return name.isEmpty() ? ObjectMetaView.of(ingress).annotation(CLASS_ANNOTATION) : name;
     }
 
-    /** Whether the class of an Ingress is one of Troupe's. */
+    /** Returns whether the class of an Ingress is one of Troupe's. */
     public static boolean isOurs(JsonNode ingress, ChangeFeed feed) {
         String name = className(ingress);
         return !name.isEmpty()
@@ -60,12 +60,12 @@ public final class IngressClasses {
                         .isPresent();
     }
 
-    /** Whether Troupe serves Ingresses of this class. */
+    /** Returns whether Troupe serves Ingresses of this class. */
     public static boolean isOurs(JsonNode ingressClass) {
         return Json.text(ingressClass.path("spec"), "controller").equals(CONTROLLER);
     }
 
-    /** A copy of an Ingress with the annotations that it gets from its class. */
+    /** Returns a copy of an Ingress with the annotations that it gets from its class. */
     public static JsonNode withDefaults(JsonNode ingress, ChangeFeed feed) {
         String name = className(ingress);
         Optional<StoredObject> its = name.isEmpty()
@@ -74,7 +74,7 @@ public final class IngressClasses {
         return withDefaults(ingress, its.<JsonNode>map(StoredObject::view).orElseGet(Json::object));
     }
 
-    /** As {@link #withDefaults(JsonNode, ChangeFeed)}, for a class at hand. */
+    /** Works like {@link #withDefaults(JsonNode, ChangeFeed)}, for a caller that has the class already. */
     public static JsonNode withDefaults(JsonNode ingress, JsonNode ingressClass) {
         ObjectNode copy = ingress.deepCopy();
         ObjectNode annotations = Json.child(Json.child(copy, "metadata"), "annotations");
@@ -95,14 +95,14 @@ public final class IngressClasses {
         return copy;
     }
 
-    /** The Secrets that every node needs which serves this Ingress. */
+    /** Returns the Secrets that every node needs which serves this Ingress. */
     public static Set<ResourceKey> secrets(JsonNode ingress) {
         Set<ResourceKey> secrets = certificates(ingress);
         passwords(ObjectMetaView.of(ingress)).ifPresent(secrets::add);
         return secrets;
     }
 
-    /** The Secret with the users of basic authentication, if an Ingress names one in its own namespace. */
+    /** Returns the Secret with the users of basic authentication, if an Ingress names one in its own namespace. */
     public static Optional<ResourceKey> passwords(ObjectMetaView ingress) {
         String text = ingress.annotation(NGINX + "auth-secret").strip();
         String name = text.startsWith(ingress.namespace() + '/') ? text.substring(text.indexOf('/') + 1) : text;
@@ -111,7 +111,7 @@ public final class IngressClasses {
                 : Optional.empty();
     }
 
-    /** The Secrets with the certificates of an Ingress. */
+    /** Returns the Secrets with the certificates of an Ingress. */
     public static Set<ResourceKey> certificates(JsonNode ingress) {
         String namespace = ObjectMetaView.of(ingress).namespace();
         Set<ResourceKey> secrets = new HashSet<>();

@@ -81,7 +81,7 @@ public final class NetworkChange {
     /**
      * Refuses a network that the cluster, or one of its nodes, cannot change to.
      *
-     * @param configMap as it is before the change
+     * @param configMap the ConfigMap as it is before the change
      * @throws IllegalArgumentException with the cause
      */
     public static void check(Optional<JsonNode> configMap, List<NodeView> nodes, ClusterNetwork wanted) {

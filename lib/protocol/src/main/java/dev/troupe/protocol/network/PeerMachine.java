@@ -6,7 +6,7 @@ import dev.troupe.api.IpAddress;
  * The machine of another node.
  *
  * @param node the node's name
- * @param address in the nodes' network
+ * @param address the address of the machine in the nodes' network
  * @param overlayAddress its own address in the pod network
  */
 public record PeerMachine(String node, IpAddress address, IpAddress overlayAddress) {

@@ -16,7 +16,7 @@ public interface PodStartBarrier {
      *
      * @param pod the key of the pod
      * @param uid the pod's uid; a later pod may have the same name
-     * @param addresses the pod's, one of each family
+     * @param addresses the addresses of the pod, one of each family
      */
     CompletionStage<Void> admit(ResourceKey pod, String uid, List<String> addresses);
 }

@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * Selects lines from the logs that a node has, of present and of removed pods.
  *
- * @param container empty for all
+ * @param container the name of the container, or empty for all
  * @param attempt the container's instance, counted from 0; {@link #ALL} for all
  * @param since the time of the first line, in nanoseconds since 1970
  * @param until the time of the last line; {@link Long#MAX_VALUE} for the present, or for no end if the search follows
@@ -37,11 +37,11 @@ public record LogSearch(
      *
      * @param namespaceUid empty to include earlier namespaces of this name
      * @param object {@code RESOURCE/NAME} of a pod or a workload, as in {@code deployments.apps/web}; empty for all
-     * @param podUid empty for all
+     * @param podUid the uid of one pod, or empty for all
      */
     public record Scope(String namespace, String namespaceUid, String object, String podUid) {}
 
-    /** The same search for all lines from a time on, within its period. */
+    /** Returns the same search for all lines from a time on, within its period. */
     public LogSearch from(long time) {
         return new LogSearch(scope, container, attempt, Math.max(since, time), until, grep, regex, ALL, follow);
     }

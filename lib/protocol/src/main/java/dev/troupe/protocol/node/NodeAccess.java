@@ -22,62 +22,67 @@ import org.jspecify.annotations.Nullable;
 public interface NodeAccess {
 
     /**
-     * The URL at which the pod's runtime serves the requested stream. The API server forwards the client's upgraded
-     * connection to it byte by byte; this JVM can reach it.
+     * Returns the URL at which the pod's runtime serves the requested stream. The API server forwards the client's
+     * upgraded connection to it byte by byte; this JVM can reach it.
      */
     CompletionStage<URI> stream(StreamRequest request);
 
     /**
-     * The log of a container as chunks of text; ends when the log ends, or never if the request follows it. Cancelling
-     * the subscription stops reading.
+     * Returns the log of a container as chunks of text. It ends when the log ends, or never if the request follows it.
+     * Cancelling the subscription stops reading.
      */
     CompletionStage<Flow.Publisher<ByteBuffer>> logs(LogRequest request);
 
-    /** The answer to a request for a dump, as {@link DumpRequest} describes it. Serves one subscriber. */
+    /** Returns the answer to a request for a dump, as {@link DumpRequest} describes it. It serves one subscriber. */
     default CompletionStage<Flow.Publisher<ByteBuffer>> dump(DumpRequest request) {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
-    /** What the node and its pods use; fails with 503 while the node has not measured it. */
+    /** Returns what the node and its pods use. It fails with 503 while the node has not measured that. */
     default CompletionStage<NodeUsage> usage() {
         return CompletableFuture.failedFuture(ApiException.unavailable("the node has not measured its usage", 0));
     }
 
-    /** Details of the usage; empty while the node has not measured them. Measuring disks takes some seconds at most. */
+    /** Returns details of the usage, or empty while the node has not measured them. Measuring disks can take seconds. */
     default CompletionStage<Optional<NodeStats>> stats(boolean withDisks) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /** The usage that the node has recorded; fails with 413 if it has too many points. */
+    /** Returns the usage that the node has recorded. It fails with 413 if it has too many points. */
     default CompletionStage<UsageTable> pastUsage(UsageQuery query) {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
-    /** A PodList with the names and containers of the pods that the runtime runs, whatever the API says. */
+    /** Returns a PodList with the names and containers of the pods that the runtime runs, whatever the API says. */
     default CompletionStage<JsonNode> runningPods() {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
-    /** The node's settings, as a kubelet shows them at {@code /configz}. */
+    /** Returns the node's settings, as a kubelet shows them at {@code /configz}. */
     default CompletionStage<JsonNode> configuration() {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
-    /** What is at this path below {@code /var/log}; fails with 404 if it is missing or leads elsewhere. */
+    /**
+     * Returns the file or folder at this path below {@code /var/log}. It fails with 404 if the path is missing or leads
+     * elsewhere.
+     */
     default CompletionStage<LogEntry> logEntry(List<String> path) {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
     /**
-     * The last lines of the containers of the pod with this uid, also if it is gone: an array with {@code container},
-     * {@code attempt} and {@code lines} for each run that the node knows. If a probe has killed a JVM, {@code threads} has the lines of the
-     * digest of its thread dump.
+     * Returns the last lines of the containers of the pod with this uid, also if it is gone: an array with {@code
+     * container}, {@code attempt} and {@code lines} for each run that the node knows. If a probe has killed a JVM,
+     * {@code threads} has the lines of the digest of its thread dump.
      */
     default CompletionStage<JsonNode> lastLines(String uid) {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
 
-    /** The lines that a search finds, in order of time, as {@code LogSearches} describes them. Serves one subscriber. */
+    /**
+     * Returns the lines that a search finds, in order of time, as {@code LogSearches} describes them. It serves one subscriber.
+     */
     default CompletionStage<Flow.Publisher<ByteBuffer>> searchLogs(LogSearch search) {
         return CompletableFuture.failedFuture(ApiException.noSuchPath());
     }
@@ -91,7 +96,7 @@ public interface NodeAccess {
     sealed interface LogEntry {
         record File(Path path) implements LogEntry {}
 
-        /** @param names sorted; those of folders end with a slash */
+        /** @param names the sorted names of the entries; those of folders end with a slash */
         record Folder(List<String> names) implements LogEntry {}
     }
 
@@ -118,9 +123,9 @@ public interface NodeAccess {
     /**
      * @param container the container's name; empty selects the only one
      * @param previous reads the log of the previous instance of the container
-     * @param tailLines null for all
-     * @param limitBytes null for no limit
-     * @param since null for all
+     * @param tailLines the number of lines to read from the end, or null for all
+     * @param limitBytes the maximum number of bytes, or null for no limit
+     * @param since the time of the earliest line, or null for all
      */
     record LogRequest(
             ResourceKey pod,

@@ -11,7 +11,7 @@ public interface NodeLease {
     /** The lease of a node that cannot be replaced; always valid. */
     NodeLease FOREVER = () -> true;
 
-    /** Whether the lease is valid at this moment. Costs one read of the clock. */
+    /** Returns whether the lease is valid at this moment. This costs one read of the clock. */
     boolean valid();
 
     /**
@@ -20,12 +20,12 @@ public interface NodeLease {
      */
     default void relyOn() {}
 
-    /** How long ago the lease has expired; 0 while it is valid. */
+    /** Returns how long ago the lease expired, or 0 while it is valid. */
     default long expiredNanos() {
         return 0;
     }
 
-    /** The sum of all times without a valid lease, up to this moment. It stays the same only while the lease lasts. */
+    /** Returns the sum of all times without a valid lease, up to this moment. It stays the same only while the lease lasts. */
     default long lapsedNanos() {
         return 0;
     }

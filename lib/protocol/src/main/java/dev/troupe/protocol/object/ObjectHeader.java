@@ -30,12 +30,12 @@ public record ObjectHeader(
     public record Owner(
             String apiVersion, String kind, String name, String uid, boolean controller, boolean blocksDeletion) {}
 
-    /** The controlling owner, empty for an orphan. */
+    /** Returns the controlling owner, or empty for an orphan. */
     public Optional<Owner> controller() {
         return owners.stream().filter(Owner::controller).findFirst();
     }
 
-    /** The uid of the controlling owner, empty for an orphan. */
+    /** Returns the uid of the controlling owner, or an empty string for an orphan. */
     public String controllerUid() {
         for (Owner owner : owners) {
             if (owner.controller()) {

@@ -78,18 +78,18 @@ public record StoredObject(
         return new StoredObject(key, 0, ObjectHeader.of(ordered), body);
     }
 
-    /** The same object with its revision after the commit. */
+    /** Returns the same object with its revision after the commit. */
     public StoredObject at(long revision) {
         return new StoredObject(key, revision, header, body, gaps);
     }
 
-    /** The version of its kind in which it is stored: {@code apps/v1}. */
+    /** Returns the version of its kind in which it is stored: {@code apps/v1}. */
     @JsonIgnore
     public String apiVersion() {
         return textAt(API_VERSION.length);
     }
 
-    /** Its kind: {@code Deployment}. */
+    /** Returns its kind: {@code Deployment}. */
     @JsonIgnore
     public String kind() {
         return textAt(API_VERSION.length + apiVersion().length() + KIND.length());
@@ -104,13 +104,13 @@ public record StoredObject(
         return new String(body, start, end - start, StandardCharsets.UTF_8);
     }
 
-    /** The JSON text with its resourceVersion. */
+    /** Returns the JSON text with its resourceVersion. */
     @JsonIgnore
     public byte[] json() {
         return json(TextGaps.NONE);
     }
 
-    /** The JSON text with its resourceVersion and the parts that it lacks. */
+    /** Returns the JSON text with its resourceVersion and the parts that it lacks. */
     public byte[] json(TextGaps missing) {
         byte[] json = new byte[jsonLength() + missing.length()];
         copyJson(missing, json, 0);
@@ -118,9 +118,9 @@ public record StoredObject(
     }
 
     /**
-     * The empty parts that the body lacks. Only the first call searches for them.
+     * Returns the empty parts that the body lacks. Only the first call searches for them.
      *
-     * @param parts those of the type in which the object is stored
+     * @param parts the empty parts of the type in which the object is stored
      */
     public TextGaps gaps(EmptyParts parts) {
         TextGaps known = parts == EmptyParts.NONE ? TextGaps.NONE : gaps.get();
@@ -131,7 +131,7 @@ public record StoredObject(
         return known;
     }
 
-    /** The length of {@link #json()} in bytes. */
+    /** Returns the length of {@link #json()} in bytes. */
     public int jsonLength() {
         return body.length + RESOURCE_VERSION.length + digits() + RESOURCE_VERSION_END.length;
     }
@@ -147,13 +147,13 @@ public record StoredObject(
         return copyRest(split, missing, target, append(body, 0, split, target, at));
     }
 
-    /** As {@link #copyJson}, without apiVersion and kind. */
+    /** Works like {@link #copyJson}, but leaves out apiVersion and kind. */
     public int copyJsonWithoutType(TextGaps missing, byte[] target, int at) {
         target[at] = '{';
         return copyRest(metadataStart(), missing, target, append(METADATA, 0, METADATA.length, target, at + 1));
     }
 
-    /** The length of {@link #json()} without apiVersion and kind, in bytes. */
+    /** Returns the length of {@link #json()} without apiVersion and kind, in bytes. */
     public int jsonLengthWithoutType() {
         return jsonLength() - metadataStart() + METADATA.length + 1;
     }
@@ -176,7 +176,7 @@ public record StoredObject(
         return at + end - start;
     }
 
-    /** The JSON text of the metadata of {@link #tree()}, without parsing. */
+    /** Returns the JSON text of the metadata of {@link #tree()}, without parsing. */
     public byte[] metadataJson() {
         int start = metadataStart() - 1;
         int end = closingBrace(start);
@@ -213,34 +213,36 @@ public record StoredObject(
     }
 
     /**
-     * Whether the JSON text contains these ASCII characters anywhere. If not, a reader need not parse it to know that a field
-     * or a value is absent.
+     * Returns whether the JSON text contains these ASCII characters anywhere. If not, a reader need not parse it to
+     * know that a field or a value is absent.
      */
     public boolean mentions(String text) {
         return new String(body, StandardCharsets.ISO_8859_1).contains(text);
     }
 
-    /** The tree without the resourceVersion. All readers share it, so none may change it or add its parts to other trees. */
+    /**
+     * Returns the tree without the resourceVersion. All readers share it, so none may change it or add its parts to other trees.
+     */
     public JsonNode view() {
         return ParsedBodies.of(body);
     }
 
-    /** The metadata, read from the shared tree. The {@link #header} has a part of it without parsing. */
+    /** Returns the metadata, read from the shared tree. The {@link #header} has a part of it without parsing. */
     public ObjectMetaView metadata() {
         return ObjectMetaView.of(view());
     }
 
-    /** This object as a pod, read from the shared tree. */
+    /** Returns a view of this object as a pod, which reads the shared tree. */
     public PodView asPod() {
         return PodView.of(view());
     }
 
-    /** This object as a Node, read from the shared tree. */
+    /** Returns a view of this object as a Node, which reads the shared tree. */
     public NodeView asNode() {
         return NodeView.of(view());
     }
 
-    /** A new tree with the resourceVersion; the caller may change it. */
+    /** Returns a new tree with the resourceVersion; the caller may change it. */
     public ObjectNode tree() {
         ObjectNode tree = (ObjectNode) ParsedBodies.copy(body);
         if (revision > 0) {
@@ -249,7 +251,7 @@ public record StoredObject(
         return tree;
     }
 
-    /** A copy as an instance of a model class, such as fabric8's {@code Pod}. */
+    /** Returns a copy as an instance of a model class, such as fabric8's {@code Pod}. */
     public <T> T as(Class<T> type) {
         return Json.as(tree(), type);
     }

@@ -35,24 +35,24 @@ public record UserInfo(String user, List<String> groups, String uid, Map<String,
         extra = Objects.requireNonNullElse(extra, Map.of());
     }
 
-    /** A user without uid and extra attributes. */
+    /** Creates a user without a uid and extra attributes. */
     public UserInfo(String user, List<String> groups) {
         this(user, groups, "", Map.of());
     }
 
     /**
-     * A controller: a service account in kube-system, as in Kubernetes. Its ClusterRole is {@code system:controller:NAME}.
+     * Returns the user of a controller: a service account in kube-system, whose ClusterRole is {@code system:controller:NAME}.
      */
     public static UserInfo controller(String name) {
         return new UserInfo(CONTROLLER_PREFIX + name, CONTROLLER_GROUPS);
     }
 
-    /** The agent of a node, with the name and group that its certificate has. */
+    /** Returns the user of a node's agent, with the name and group of its certificate. */
     public static UserInfo node(String name) {
         return new UserInfo("system:node:" + name, NODE_GROUPS);
     }
 
-    /** A part of Troupe that has all rights, such as the API server's own writes. */
+    /** Returns the user for a part of Troupe that has all rights, such as the API server for its own writes. */
     public static UserInfo system(String part) {
         return new UserInfo("system:troupe:" + part, List.of(MASTERS));
     }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * Options of every write.
  *
  * @param caller the user who sends the request
- * @param dryRun decide and answer, but persist nothing
+ * @param dryRun whether to decide and answer, but persist nothing
  * @param fieldManager the manager for managedFields
- * @param force server-side apply takes over fields of other managers
+ * @param force whether server-side apply takes over fields of other managers
  * @param fieldValidation how to handle unknown fields in the result of a patch
- * @param deadline the entity refuses the request after this time
+ * @param deadline the time after which the entity refuses the request
  * @param noCreation why server-side apply must not create a missing object; null if it may
  * @param admission what webhooks and policies have decided; null if none was asked
  * @param renewal the object before the write, if a webhook had to convert it to the version in which it is stored now
@@ -57,7 +57,7 @@ public record WriteOptions(
      */
     private static final long INTERNAL_TIMEOUT_SECONDS = 5;
 
-    /** The same options for another caller. */
+    /** Returns the same options for another caller. */
     public WriteOptions by(UserInfo other) {
         return new WriteOptions(
                 other,
@@ -75,7 +75,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options for a write that this request causes. */
+    /** Returns the same options for a write that this request causes. */
     public WriteOptions causedBy(@Nullable RequestOrigin request) {
         return request == null
                 ? this
@@ -95,14 +95,14 @@ public record WriteOptions(
                         decided);
     }
 
-    /** The same options for a write whose row records this cause. */
+    /** Returns the same options for a write whose row records this cause. */
     public WriteOptions because(@Nullable Cause cause) {
         return cause == null
                 ? this
                 : causedBy(new RequestOrigin(RequestOrigin.idOf(this), RequestOrigin.traceOf(this), cause));
     }
 
-    /** The same options for a request through another API group than the kind's own. */
+    /** Returns the same options for a request through another API group than the kind's own. */
     public WriteOptions through(String group) {
         return new WriteOptions(
                 caller,
@@ -120,7 +120,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options for a request in a version of a custom kind. */
+    /** Returns the same options for a request in a version of a custom kind. */
     public WriteOptions inVersion(String name) {
         return new WriteOptions(
                 caller,
@@ -138,7 +138,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options for a write that brings the result of a request. */
+    /** Returns the same options for a write that brings the result of a request. */
     public WriteOptions asResultOf(Decided request) {
         return new WriteOptions(
                 caller,
@@ -156,18 +156,18 @@ public record WriteOptions(
                 request);
     }
 
-    /** Options for a part of Troupe with all rights, which is also the field manager. */
+    /** Creates the options for a part of Troupe that has all rights, and is also the field manager. */
     public static WriteOptions internal(String part, Instant now) {
         return internal(UserInfo.system(part), part, now);
     }
 
-    /** Options for one of Troupe's own components, whose role decides what it may write. */
+    /** Creates the options for one of Troupe's own components, whose role decides what it may write. */
     public static WriteOptions internal(UserInfo caller, String fieldManager, Instant now) {
         return new WriteOptions(
                 caller, false, fieldManager, false, FieldValidation.IGNORE, now.plusSeconds(INTERNAL_TIMEOUT_SECONDS));
     }
 
-    /** The same options for a request that decides and answers, but persists nothing. */
+    /** Returns the same options for a request that decides and answers, but persists nothing. */
     public WriteOptions asDryRun() {
         return new WriteOptions(
                 caller,
@@ -185,7 +185,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options with an earlier deadline, if {@code other} is earlier. */
+    /** Returns the same options with an earlier deadline, if {@code other} is earlier. */
     public WriteOptions until(Instant other) {
         return other.isBefore(deadline)
                 ? new WriteOptions(
@@ -205,7 +205,7 @@ public record WriteOptions(
                 : this;
     }
 
-    /** The same options after webhooks and policies have decided, which took {@code elapsed} of the time. */
+    /** Returns the same options after webhooks and policies have decided, which took {@code elapsed} of the time. */
     public WriteOptions admitted(@Nullable Admission verdict, Duration elapsed) {
         return new WriteOptions(
                 caller,
@@ -223,7 +223,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options after a webhook has converted the object, which took {@code elapsed} of the time. */
+    /** Returns the same options after a webhook has converted the object, which took {@code elapsed} of the time. */
     public WriteOptions renewed(@Nullable Renewal converted, Duration elapsed) {
         return new WriteOptions(
                 caller,
@@ -241,7 +241,7 @@ public record WriteOptions(
                 decided);
     }
 
-    /** The same options for a server-side apply that may only change a present object. */
+    /** Returns the same options for a server-side apply that may only change a present object. */
     public WriteOptions withoutCreation(String why) {
         return new WriteOptions(
                 caller,

@@ -20,12 +20,12 @@ public sealed interface WriteRequest {
 
     WriteOptions options();
 
-    /** The subresource; empty for the object itself. */
+    /** Returns the subresource, or an empty string for the object itself. */
     default String subresource() {
         return "";
     }
 
-    /** The same request with other options; it shares the trees of this one. */
+    /** Returns the same request with other options; it shares the trees of this one. */
     default WriteRequest with(WriteOptions options) {
         return switch (this) {
             case Create create -> new Create(create.key(), create.object(), options, create.sent());
@@ -42,7 +42,7 @@ public sealed interface WriteRequest {
         };
     }
 
-    /** The same request as a dry run, which leaves the trees of this one unchanged. */
+    /** Returns the same request as a dry run, which leaves the trees of this one unchanged. */
     default WriteRequest asDryRun() {
         WriteOptions dry = options().asDryRun();
         return switch (this) {
@@ -57,7 +57,7 @@ public sealed interface WriteRequest {
     /**
      * Creates an object.
      *
-     * @param object has passed the decoder and has the name of the key
+     * @param object the new object, which has passed the decoder and has the name of the key
      * @param sent the object before admission, whose fields the creator owns; null if it is {@code object}. Nobody
      *     changes it
      */
@@ -93,7 +93,7 @@ public sealed interface WriteRequest {
     /**
      * Deletes an object.
      *
-     * @param gracePeriodSeconds null for the object's default
+     * @param gracePeriodSeconds the grace period, or null for the object's default
      * @param propagation {@code Background}, {@code Foreground}, {@code Orphan}, null if not specified
      * @param uid a precondition, null for none
      * @param resourceVersion a precondition, null for none

@@ -2,11 +2,11 @@ package dev.troupe.protocol.pod;
 
 import dev.troupe.protocol.object.StoredObject;
 
-/** What controllers of the whole cluster want to know about each change of a pod. */
+/** Answers what the controllers of the whole cluster ask about each change of a pod. */
 public final class PodPhases {
     private PodPhases() {}
 
-    /** Whether the phase is Succeeded or Failed. */
+    /** Returns whether the phase is Succeeded or Failed. */
     public static boolean finished(StoredObject pod) {
         if (!pod.mentions("\"Succeeded\"") && !pod.mentions("\"Failed\"")) {
             return false; // without parsing
@@ -14,7 +14,7 @@ public final class PodPhases {
         return pod.asPod().status().isFinished();
     }
 
-    /** Whether the pod's spec has changed since its creation, other than by its binding. Only then can it be resized. */
+    /** Returns whether the pod's spec has changed since its creation, other than by its binding. Only then can it be resized. */
     public static boolean edited(StoredObject pod) {
         return pod.metadata().generation() > 1;
     }

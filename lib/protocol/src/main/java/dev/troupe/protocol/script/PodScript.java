@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A script for simulated pods; docs/workloads/simulated-pods.md has its language.
  *
- * @param pods those to which it applies
+ * @param pods the pods to which it applies
  */
 public record PodScript(LabelSelector pods, List<Section> sections) {
     /** The annotation of a pod with its own script. */

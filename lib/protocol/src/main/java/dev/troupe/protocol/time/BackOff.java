@@ -11,22 +11,22 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
  * @param longest the maximum delay
  */
 public record BackOff(Duration first, Duration longest) {
-    /** For refused writes. */
+    /** The delays for refused writes. */
     public static final BackOff USUAL = new BackOff(Duration.ofMillis(100), Duration.ofSeconds(30));
 
-    /** For failed programs and settings of the host, and for the actors that manage them. */
+    /** The delays for failed programs and settings of the host, and for the actors that manage them. */
     public static final BackOff HOST = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** Prevents actors that failed together from restarting together. */
     private static final double RESTART_JITTER = 0.1;
 
-    /** The delay after one more failure. */
+    /** Returns the delay after one more failure. */
     public Duration next(Duration last) {
         // Compare first: doubling a very long delay would overflow.
         return last.compareTo(longest.dividedBy(2)) >= 0 ? longest : last.multipliedBy(2);
     }
 
-    /** The delay after this many failures in a row, at least one. */
+    /** Returns the delay after this many failures in a row, at least one. */
     public Duration after(int failures) {
         Duration delay = first;
         for (int i = 1; i < failures && delay.compareTo(longest) < 0; i++) {

@@ -42,7 +42,7 @@ public record ControlCaRotation(
     public interface OwnCertificates {
         CertificateAuthority authority(Instant now);
 
-        /** @param key of the new CA, as PEM */
+        /** @param key the key of the new CA, as PEM */
         void follow(CaRotation rotation, String key) throws IOException;
     }
 

@@ -90,7 +90,7 @@ public final class RestClient implements AutoCloseable {
             return this;
         }
 
-        /** As {@link #anyAddress}, and announces this name in TLS, which the JDK does only in calls to an address. */
+        /** Works like {@link #anyAddress}, and announces this name in TLS, which the JDK does only in calls to an address. */
         public Builder serverName(String name) {
             try {
                 InetAddress first = InetAddress.getByName(server.getHost());
@@ -108,20 +108,20 @@ public final class RestClient implements AutoCloseable {
             server = URI.create(server.getScheme() + "://" + Authority.of(IpAddress.of(address), port(server)));
         }
 
-        /** @param login the value of {@code Proxy-Authorization} */
+        /** Sends requests through a proxy. The login is the value of the header {@code Proxy-Authorization}. */
         public Builder proxy(InetSocketAddress proxy, Optional<String> login) {
             http.proxy(ProxySelector.of(proxy));
             login.ifPresent(value -> headers.put("Proxy-Authorization", value));
             return this;
         }
 
-        /** Comes before each path, as {@code /clusters/shop}. */
+        /** Sets a prefix for every path, such as {@code /clusters/shop}. */
         public Builder pathPrefix(String path) {
             prefix = path;
             return this;
         }
 
-        /** For each request. A name may occur several times. */
+        /** Sends these headers with every request. A name may occur several times. */
         public Builder headers(List<Map.Entry<String, String>> more) {
             further.addAll(more);
             return this;
@@ -132,7 +132,7 @@ public final class RestClient implements AutoCloseable {
             return this;
         }
 
-        /** For the status and the headers of a response; its body may take longer. */
+        /** Limits the wait for the status and the headers of a response. Its body may take longer. */
         public Builder responseTimeout(Duration timeout) {
             responseTimeout = timeout;
             return this;
@@ -149,19 +149,19 @@ public final class RestClient implements AutoCloseable {
             return this;
         }
 
-        /** For many clients, or many requests at once. */
+        /** Uses virtual threads, which suits many clients, or many requests at once. */
         public Builder virtualThreads() {
             http.executor(Executors.newVirtualThreadPerTaskExecutor());
             return this;
         }
 
-        /** For thousands of clients: each does its work on the one thread that it has anyway. */
+        /** Does all work on the one thread that each client has anyway, which suits thousands of clients. */
         public Builder singleThread() {
             http.executor(Runnable::run);
             return this;
         }
 
-        /** @param token empty for none */
+        /** Sends this token with every request, unless it is empty. */
         public Builder bearerToken(String token) {
             if (!token.isEmpty()) {
                 headers.put("Authorization", "Bearer " + token);
@@ -169,20 +169,20 @@ public final class RestClient implements AutoCloseable {
             return this;
         }
 
-        /** The media type of responses, unless a request names another. */
+        /** Sets the media type of responses, unless a request names another. */
         public Builder accept(String mediaType) {
             headers.put("Accept", mediaType);
             return this;
         }
 
-        /** Connects at the first request. */
+        /** Creates the client, which connects at its first request. */
         public RestClient build() {
             var all = Stream.concat(Map.copyOf(headers).entrySet().stream(), further.stream());
             return new RestClient(http.build(), server, prefix, responseTimeout, all.toList());
         }
     }
 
-    /** The port of a URL, or else that of its scheme. */
+    /** Returns the port of a URL, or else that of its scheme. */
     public static int port(URI url) {
         int usual = "http".equals(url.getScheme()) ? HTTP_PORT : HTTPS_PORT;
         return url.getPort() < 0 ? usual : url.getPort();
@@ -192,17 +192,17 @@ public final class RestClient implements AutoCloseable {
         return server;
     }
 
-    /** The same client for another server. Both share their connections, and closing one closes both. */
+    /** Returns the same client for another server. Both share their connections, and closing one closes both. */
     public RestClient at(URI otherServer) {
         return new RestClient(http, otherServer, otherServer.equals(server) ? prefix : "", responseTimeout, headers);
     }
 
-    /** Whether it was built with this very context. A node gets a new one when its certificate is renewed. */
+    /** Returns whether it was built with this very context. A node gets a new one when its certificate is renewed. */
     public boolean uses(SSLContext tls) {
         return http.sslContext() == tls;
     }
 
-    /** @param path with its query, if any */
+    /** Begins a request. The path includes the query, if there is one. */
     public RestRequest request(String method, String path) {
         return new RestRequest(
                 http, method, server.resolve(prefix + GoUrl.escapeForUri(path)), headers, responseTimeout);

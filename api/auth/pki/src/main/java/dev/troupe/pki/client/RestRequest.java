@@ -69,7 +69,7 @@ public final class RestRequest {
         return body(contentType, Json.write(content));
     }
 
-    /** A file of any size, without a content type. */
+    /** Sends a file of any size as the body, without a content type. */
     public RestRequest body(Path file) throws FileNotFoundException {
         body = BodyPublishers.ofFile(file);
         return this;
@@ -106,7 +106,7 @@ public final class RestRequest {
         }
     }
 
-    /** As {@link #send}, for callers that must tell an interrupt from a server that does not respond. */
+    /** Works like {@link #send}, for callers that must tell an interrupt from a server that does not respond. */
     public RestResponse sendInterruptibly() throws IOException, InterruptedException {
         return RestResponse.of(exchange(BodyHandlers.ofByteArray()));
     }
@@ -116,7 +116,7 @@ public final class RestRequest {
         return http.sendAsync(build(), BodyHandlers.ofByteArray()).thenApply(RestResponse::of);
     }
 
-    /** As {@link #send}, but waits only for the headers. Closing the body ends the request. */
+    /** Works like {@link #send}, but waits only for the headers. Closing the body ends the request. */
     public HttpResponse<InputStream> stream() throws IOException {
         try {
             return streamInterruptibly();
@@ -125,7 +125,7 @@ public final class RestRequest {
         }
     }
 
-    /** As {@link #stream}, for callers that must tell an interrupt from a server that does not respond. */
+    /** Works like {@link #stream}, for callers that must tell an interrupt from a server that does not respond. */
     public HttpResponse<InputStream> streamInterruptibly() throws IOException, InterruptedException {
         return exchange(BodyHandlers.ofInputStream());
     }

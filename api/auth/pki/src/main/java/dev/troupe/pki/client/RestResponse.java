@@ -52,18 +52,18 @@ public final class RestResponse {
         return headers;
     }
 
-    /** The body, not copied. */
+    /** Returns the body without copying it. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** The body as UTF-8. */
+    /** Returns the body as UTF-8. */
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /**
-     * The body, parsed at the first call; empty if it is not a JSON object.
+     * Returns the body, parsed at the first call; empty if it is not a JSON object.
      *
      * @throws UncheckedIOException if it only begins like one
      */
@@ -76,12 +76,12 @@ public final class RestResponse {
         return tree;
     }
 
-    /** Has the server's certificate; null without TLS. */
+    /** Returns the TLS session, which has the server's certificate, or null without TLS. */
     public @Nullable SSLSession session() {
         return session;
     }
 
-    /** The texts of the {@code Warning} headers. */
+    /** Returns the texts of the {@code Warning} headers. */
     public List<String> warnings() {
         return headers.allValues("Warning").stream()
                 .map(RestResponse::warningText)
@@ -97,36 +97,36 @@ public final class RestResponse {
                         .replace("\\\"", "\"");
     }
 
-    /** Whether the request succeeded. */
+    /** Returns whether the request succeeded. */
     public boolean ok() {
         return status < FIRST_REFUSAL;
     }
 
-    /** Whether the request created an object. */
+    /** Returns whether the request created an object. */
     public boolean created() {
         return status == CREATED;
     }
 
-    /** Whether the object does not exist. */
+    /** Returns whether the object does not exist. */
     public boolean missing() {
         return status == NOT_FOUND;
     }
 
-    /** Whether the server denied access. */
+    /** Returns whether the server denied access. */
     public boolean denied() {
         return status == UNAUTHORIZED || status == FORBIDDEN;
     }
 
-    /** Why it was refused. */
+    /** Returns the reason why the request was refused. */
     public String message() {
         String message = Json.text(body(), "message");
         return message.isEmpty() ? "the cluster answers " + status : message;
     }
 
     /**
-     * This response, unless it is a refusal.
+     * Returns this response, unless it is a refusal.
      *
-     * @param subject of the request, for the message
+     * @param subject the subject of the request, for the message
      * @throws IllegalStateException with the reason of the refusal
      */
     public RestResponse orThrow(Object subject) {

@@ -44,12 +44,12 @@ public final class Path {
         return new Path(this, Step.INDEX, "", position);
     }
 
-    /** The entry of a map: {@code data[key]}. */
+    /** Returns the path of an entry in this map: {@code data[key]}. */
     public Path key(String key) {
         return new Path(this, Step.KEY, key, 0);
     }
 
-    /** The values at this path, with all elements of a list in place of each index. */
+    /** Returns the values at this path, with all elements of a list in place of each index. */
     Stream<JsonNode> in(JsonNode root) {
         Stream<JsonNode> parents = parent == null ? Stream.of(root) : parent.in(root);
         return switch (step) {
@@ -58,12 +58,12 @@ public final class Path {
         };
     }
 
-    /** The path as an error shows it. Kubernetes has no path for the object itself, and Go writes that so. */
+    /** Returns the path as an error shows it. For the object itself, that is Go's text for a missing path. */
     public String field() {
         return this == ROOT ? "<nil>" : toString();
     }
 
-    /** The path, empty for the object itself. */
+    /** Returns the path, or an empty string for the object itself. */
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder();
