@@ -16,6 +16,10 @@ if dpkg-query -S "$target/troupe" >/dev/null 2>&1 || rpm -qf "$target/troupe" >/
   die "a package has installed Troupe here; upgrade it with a package"
 fi
 
+if ls "$target"/cli-0.1.0*.jar >/dev/null 2>&1 && systemctl is-active --quiet troupe 2>/dev/null; then
+  die "Troupe 0.1.0 runs here. A rolling upgrade from it goes through 0.2.0 or 0.3.0. You can also stop all nodes first."
+fi
+
 rm -rf "$target.new"
 # The JVM's cache is valid only for jars with their original times.
 cp -RP --preserve=mode,timestamps "$here" "$target.new"

@@ -170,7 +170,7 @@ make_deb() {
   cp -al "$program" "$tree/usr/lib/troupe"
   mkdir -p "$tree/DEBIAN" "$doc" "$tree/usr/share/lintian/overrides"
   install -m 644 "$here/debian/lintian-overrides" "$tree/usr/share/lintian/overrides/troupe"
-  install -m 755 "$here"/debian/{postinst,prerm,postrm} "$tree/DEBIAN/"
+  install -m 755 "$here"/debian/{preinst,postinst,prerm,postrm} "$tree/DEBIAN/"
   refer_to_common_licences <"$program/legal/copyright" >"$doc/copyright"
   printf 'troupe (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md in the source code.\n\n -- %s  %s\n' "$version" "$maintainer" "$(date -R)" |
     gzip -9n >"$doc/changelog.gz"

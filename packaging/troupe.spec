@@ -29,6 +29,12 @@ client libraries of Kubernetes. "troupe up" creates a cluster on this machine;
 %install
 cp -al %{tree}/. %{buildroot}
 
+%pre
+if ls /usr/lib/troupe/cli-0.1.0*.jar >/dev/null 2>&1 && systemctl is-active --quiet troupe 2>/dev/null; then
+  echo "Troupe 0.1.0 runs here. A rolling upgrade from it goes through 0.2.0 or 0.3.0. You can also stop all nodes first." >&2
+  exit 1
+fi
+
 %post
 systemd-sysusers troupe.conf
 modprobe -a overlay br_netfilter 2>/dev/null || :

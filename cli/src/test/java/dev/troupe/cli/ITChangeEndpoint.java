@@ -31,10 +31,10 @@ class ITChangeEndpoint {
                     .isEqualTo("localhost:7443");
 
             api.post("/api/v1/nodes", Json.read("""
-                {"apiVersion":"v1","kind":"Node","metadata":{"name":"old","labels":{"%s":""}}}""".formatted(NodeKeys.CONTROL_LABEL)));
-            Terminal.Outcome mixed = Terminal.run("change-endpoint", etc, "localhost:8443");
-            assertThat(mixed.exitCode()).isEqualTo(1);
-            assertThat(mixed.output()).contains("old: runs an earlier version", "lose its majority");
+                {"apiVersion":"v1","kind":"Node","metadata":{"name":"away","labels":{"%s":""}}}""".formatted(NodeKeys.CONTROL_LABEL)));
+            Terminal.Outcome withoutMajority = Terminal.run("change-endpoint", etc, "localhost:8443");
+            assertThat(withoutMajority.exitCode()).isZero();
+            assertThat(withoutMajority.output()).contains("away: is not Ready", "lose its majority");
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> JoiningSettings.from(first.configuration("k01"))
                             .endpoint()

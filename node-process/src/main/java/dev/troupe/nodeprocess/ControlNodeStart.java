@@ -20,6 +20,7 @@ import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.cluster.join.MoveAnnouncement;
 import dev.troupe.cluster.membership.ApiVirtualIp;
 import dev.troupe.cluster.membership.ClusterFormation;
+import dev.troupe.cluster.membership.MemberVersions;
 import dev.troupe.cluster.succession.FormerControlNodes;
 import dev.troupe.cluster.succession.Succession;
 import dev.troupe.cluster.succession.SuccessorCheck;
@@ -61,6 +62,7 @@ import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.typed.Cluster;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -210,6 +212,7 @@ final class ControlNodeStart {
         } else {
             failover.join(group);
         }
+        MemberVersions.refuseRetired(Cluster.get(system));
         NodeLeaseSetup leases =
                 NodeLeaseSetup.start(system, config, node.name(), layer.lease(), layer.controllers(), failover);
         if (group != null) {

@@ -49,7 +49,6 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.NetworkChange;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.ImageStore;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeKeys;
@@ -165,15 +164,10 @@ final class NodeRuntime {
 
     /** The settings of the agent, with what this process adds to its Node. */
     private static Config agentConfig(Config config, ClusterNetworkSource ranges) {
-        Config agent = config.getConfig("troupe.node")
+        return config.getConfig("troupe.node")
                 .withValue("endpoint-port", config.getValue("troupe.node-access.port"))
                 .withValue(NETWORK, ConfigValueFactory.fromAnyRef(NetworkChange.annotation(ranges.current())))
                 .withValue(VERSION, ConfigValueFactory.fromAnyRef(TroupeVersion.TEXT));
-        for (String name : ClusterVersion.NODE_ANNOTATIONS) {
-            agent = agent.withValue(
-                    "annotations." + ConfigUtil.quoteString(name), ConfigValueFactory.fromAnyRef("true"));
-        }
-        return agent;
     }
 
     static SimulatedRuntime simulatedRuntime(NodeConfig node) {

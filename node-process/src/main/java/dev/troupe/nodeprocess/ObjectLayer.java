@@ -15,7 +15,6 @@ import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberRemoval;
 import dev.troupe.cluster.join.ClusterNetworkSource;
-import dev.troupe.cluster.membership.MemberVersions;
 import dev.troupe.controller.CountingClient;
 import dev.troupe.controller.FutileWrites;
 import dev.troupe.controller.LimitedWrites;
@@ -244,11 +243,8 @@ public record ObjectLayer(
                 persistence.history(),
                 metrics,
                 audit);
-        ClusterSingletons started = ClusterSingletons.start(
-                system,
-                SingletonTable.ofNode(config, kinds, node),
-                controllers,
-                () -> MemberVersions.lowest(Cluster.get(system)));
+        ClusterSingletons started =
+                ClusterSingletons.start(system, SingletonTable.ofNode(config, kinds, node), controllers);
         quotas.connect(started.get(SingletonTable.QUOTAS));
         return started;
     }

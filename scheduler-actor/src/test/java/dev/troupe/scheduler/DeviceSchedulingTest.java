@@ -44,8 +44,8 @@ class DeviceSchedulingTest {
 
     @BeforeEach
     void fill() {
-        cluster.create(DeviceObjects.node("n1"));
-        cluster.create(DeviceObjects.node("n2"));
+        cluster.create(Builders.node("n1"));
+        cluster.create(Builders.node("n2"));
         cluster.create(DeviceObjects.gpuClass(",'extendedResourceName':'x.io/gpu'"));
     }
 
@@ -324,17 +324,6 @@ class DeviceSchedulingTest {
                 cluster.put(Builders.pod("default", "q").request("x.io/gpu", "1"))
                         .key(),
                 "2 cannot allocate all claims");
-    }
-
-    @Test
-    void keepsExtendedResourcesOfClassesOffNodesOfOlderReleases() {
-        cluster.create(Builders.node("old"));
-        cluster.create(slice("old", "{'name':'a'}"));
-        ResourceKey pod = cluster.put(Builders.pod("default", "p").request("x.io/gpu", "1"))
-                .key();
-        start();
-        awaitMessage(pod, "1 node(s) didn't match Pod's required features");
-        assertThat(cluster.committed(Resources.RESOURCE_CLAIMS)).isEmpty();
     }
 
     @Test

@@ -173,12 +173,14 @@ public final class NodeRestriction implements ObjectClient {
                 NodeLabels.check(node, create.key(), create.object());
                 addresses.checkKey(node, create.key(), create.object());
                 addresses.checkNode(node, create.key(), create.object());
+                RetiredNodes.check(create.key(), create.object(), feed);
             }
             case WriteRequest.Patch patch -> {
                 ObjectNode body = body(node, patch);
                 if (!patch.subresource().isEmpty()) {
                     checkStatusOnly(patch, node, body);
                     addresses.checkNode(node, patch.key(), body);
+                    RetiredNodes.check(patch.key(), body, feed);
                 } else {
                     NodeLabels.check(node, patch.key(), body);
                     addresses.checkKey(node, patch.key(), body);
@@ -194,6 +196,7 @@ public final class NodeRestriction implements ObjectClient {
                     throw refused(update, "node \"" + node + "\" must patch its Node, or update its status");
                 }
                 checkMetadataKept(node, update);
+                RetiredNodes.check(update.key(), update.object(), feed);
                 addresses.checkNode(
                         node,
                         update.key(),

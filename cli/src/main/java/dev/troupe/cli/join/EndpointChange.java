@@ -18,8 +18,6 @@ import dev.troupe.nodeprocess.settings.EndpointSettings;
 import dev.troupe.nodeprocess.settings.NodeConfig;
 import dev.troupe.nodeprocess.settings.SettingsFile;
 import dev.troupe.protocol.join.JoinRequest;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,7 +61,7 @@ public final class EndpointChange {
      * Changes nothing if the endpoint is refused.
      *
      * @param announced whether the control nodes provide its address
-     * @return false if a control node will not take the endpoint by itself, or is late
+     * @return false if a control node is late
      */
     public boolean run(ServerAddress endpoint, boolean announced, Duration timeout)
             throws IOException, InterruptedException {
@@ -97,8 +95,7 @@ public final class EndpointChange {
         List<NodeView> controls = nodes.stream()
                 .filter(other -> other.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL))
                 .toList();
-        boolean isForAll =
-                order(api, own, Long.parseLong(ObjectMetaView.of(list).resourceVersion()), controls);
+        order(api, own, Long.parseLong(ObjectMetaView.of(list).resourceVersion()), controls);
         List<String> away = controls.stream()
                 .filter(other -> !other.status().isReady())
                 .map(other -> other.metadata().name())
@@ -106,9 +103,9 @@ public final class EndpointChange {
         away.forEach(name -> say.accept(name + ": is not Ready, and takes the endpoint when it is back"));
         if (!EndpointOrder.allowsRestart(controls.size(), away.size())) {
             say.accept("The others restart only then, because the cluster would lose its majority now.");
-            return isForAll;
+            return true;
         }
-        return await(api, away, timeout) && isForAll;
+        return await(api, away, timeout);
     }
 
     /** A control node would take the address from its owner, and remove it from this machine at each start. */
@@ -118,8 +115,7 @@ public final class EndpointChange {
         }
     }
 
-    /** Returns whether all control nodes know such orders. */
-    private boolean order(Administrator api, EndpointOrder own, long revision, List<NodeView> controls)
+    private void order(Administrator api, EndpointOrder own, long revision, List<NodeView> controls)
             throws IOException {
         JsonNode map = stored(api);
         EndpointOrder last = EndpointOrder.of(map);
@@ -131,18 +127,9 @@ public final class EndpointChange {
         String turn = "";
         for (NodeView control : controls) {
             String name = control.metadata().name();
-            if (ClusterVersion.of(control).has(ClusterFeature.ENDPOINT_CHANGE)) {
-                states.put(name, EndpointOrder.ORDERED);
-                turn = name.equals(last.turn()) && control.status().isReady() ? name : turn;
-            } else if (settings.shared().isEmpty()
-                    || own.shared().isEmpty()
-                    || settings.shared().equals(own.shared())) {
-                say.accept(
-                        name + ": runs an earlier version, which ignores this. Repeat the command after its upgrade");
-            } else {
-                // Only the oldest node announces its address, whichever that is.
-                throw new IOException(name + " runs an earlier version, and would go on announcing " + settings.shared()
-                        + " in the place of the new address. Upgrade it first; nothing was changed");
+            states.put(name, EndpointOrder.ORDERED);
+            if (name.equals(last.turn()) && control.status().isReady()) {
+                turn = name;
             }
         }
         JsonNode next = new EndpointOrder(own.endpoint(), own.shared(), revision, List.copyOf(replaces), turn, states)
@@ -154,7 +141,6 @@ public final class EndpointChange {
         }
         say.accept("The control nodes take the endpoint " + own.endpoint()
                 + ", and restart one after the other. Pods keep running.");
-        return states.size() == controls.size();
     }
 
     private static JsonNode stored(Administrator api) throws IOException {

@@ -13,6 +13,7 @@ import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -63,6 +64,15 @@ final class JoinClient {
         }
     }
 
+    /** The cluster runs a version beside which this one may not run. */
+    private static final class RetiredCluster extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        RetiredCluster(String message) {
+            super(message);
+        }
+    }
+
     /** @throws IOException if the cluster cannot be reached, is not the expected one, or refuses; with the reason */
     Admitted ask(JoinRequest request) throws IOException, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
@@ -97,16 +107,18 @@ final class JoinClient {
 
     private RestResponse send(JoinRequest request, PinnedCaTrustManager trust)
             throws IOException, InterruptedException {
-        RestClient client = RestClient.builder(server.uri(""), Egress.context(trust))
+        RestClient.Builder builder = RestClient.builder(server.uri(""), Egress.context(trust))
                 .anyAddress()
                 .connectTimeout(CONNECT_TIMEOUT)
-                .responseTimeout(TIMEOUT)
-                .bearerToken(token.text())
-                .build();
-        try (client) {
+                .responseTimeout(TIMEOUT);
+        try (RestClient anonymous = builder.build();
+                RestClient client = builder.bearerToken(token.text()).build()) {
+            refuseRetired(anonymous.get("/readyz?verbose").sendInterruptibly().text());
             return client.post(JoinRequest.PATH)
                     .body(RestRequest.JSON, request.toJson())
                     .sendInterruptibly();
+        } catch (RetiredCluster e) {
+            throw e;
         } catch (IOException e) {
             if (e instanceof ConnectException || e instanceof HttpConnectTimeoutException) {
                 // The client's own message would name the address a second time.
@@ -115,6 +127,18 @@ final class JoinClient {
                         "nothing answers at " + server + "; is the first node started, and its port open?", why);
             }
             throw new IOException(reason(e), e);
+        }
+    }
+
+    /**
+     * A cluster does not tell its version to a machine that has not joined. But everybody may read the names of its checks, and each version
+     * since 0.2.0 has one for VolumeOperations.
+     */
+    private void refuseRetired(String checks) throws RetiredCluster {
+        if (checks.contains("[+]ping ok") && !checks.contains("]volume-operations ")) {
+            throw new RetiredCluster("the cluster at " + server
+                    + " runs Troupe 0.1.0, or is no Troupe cluster; upgrade it before this machine joins. "
+                    + ClusterVersion.WAY_FROM_RETIRED);
         }
     }
 

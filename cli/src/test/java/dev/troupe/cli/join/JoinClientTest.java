@@ -1,5 +1,6 @@
 package dev.troupe.cli.join;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -13,6 +14,7 @@ import dev.troupe.pki.PublicKeyHash;
 import dev.troupe.protocol.join.JoinRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -26,19 +28,47 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JoinClientTest {
+    private final Queue<ApiException> answers = new ConcurrentLinkedQueue<>();
+
+    @TempDir
+    Path folder;
+
     @Test
-    void asksAgainWhileTheClusterIsBusy(@TempDir Path folder) throws Exception {
-        Queue<ApiException> answers = new ConcurrentLinkedQueue<>(List.of(
+    void asksAgainWhileTheClusterIsBusy() {
+        answers.addAll(List.of(
                 ApiException.timeout("too slow", 1),
                 ApiException.tooManyRequests("too many", 1),
                 ApiException.badRequest("the final answer")));
+
+        assertThatThrownBy(() -> join("[+]ping ok\n[-]volume-operations failed: reason withheld\n"))
+                .hasMessageContaining("the final answer");
+    }
+
+    @Test
+    void aClusterOf010IsNotAsked() {
+        answers.add(ApiException.badRequest("the request has arrived"));
+
+        assertThatThrownBy(() -> join("[+]ping ok\n[+]event-expiry ok\nreadyz check passed\n"))
+                .hasMessageContainingAll("runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+        assertThat(answers).hasSize(1);
+    }
+
+    /** Asks a server whose {@code /readyz} lists these checks, and which refuses with the next of {@link #answers}. */
+    private void join(String checks) throws Exception {
         Pki pki = Pki.open(folder, List.of("127.0.0.1"), List.of(), Instant.now());
         X509Certificate authority = pki.authority().self().certificate();
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(pki.server().keyManagers(authority), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/", exchange -> {
+        server.createContext("/readyz", exchange -> {
+            try (exchange) {
+                boolean hasToken = exchange.getRequestHeaders().containsKey("Authorization");
+                exchange.sendResponseHeaders(hasToken ? 403 : 200, 0);
+                exchange.getResponseBody().write((hasToken ? "" : checks).getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.createContext(JoinRequest.PATH, exchange -> {
             try (exchange) {
                 ApiException answer = answers.remove();
                 exchange.getRequestBody().readAllBytes();
@@ -54,7 +84,7 @@ class JoinClientTest {
                     Set.of(PublicKeyHash.of(authority)),
                     Duration.ofMinutes(2));
             JoinRequest request = new JoinRequest("k02", List.of(JoinRequest.WORKER), List.of(), "");
-            assertThatThrownBy(() -> client.ask(request)).hasMessageContaining("the final answer");
+            client.ask(request);
         } finally {
             server.stop(0);
         }

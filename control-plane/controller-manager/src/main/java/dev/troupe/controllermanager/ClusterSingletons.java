@@ -8,7 +8,6 @@ import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.time.BackOff;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,42 +41,29 @@ public final class ClusterSingletons {
             "balancer-keeper", "load-balancer-controller",
             "controller-waker", "controller-activator");
 
-    private static final Duration VERSION_POLL = Duration.ofSeconds(1);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Executor AFTER_A_PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
     private final ActorSystem<?> system;
-    private final Map<String, Started> services = new LinkedHashMap<>();
-
-    private final Supplier<ClusterVersion> version;
+    private final Map<String, ActorRef<Object>> services = new LinkedHashMap<>();
     private final boolean newCluster;
 
-    private record Started(SingletonSpec spec, ActorRef<Object> actor) {}
-
-    private ClusterSingletons(ActorSystem<?> system, ChangeFeed feed, Supplier<ClusterVersion> version) {
-        this.version = version;
+    private ClusterSingletons(ActorSystem<?> system, ChangeFeed feed) {
         this.system = system;
         this.newCluster =
                 feed.list(FeedFilter.of(Resources.NAMESPACES)).objects().isEmpty();
     }
 
-    /**
-     * Starts the controllers, which run on the oldest control node; this node must be a member.
-     *
-     * @param version the lowest of the control nodes
-     */
+    /** Starts the controllers, which run on the oldest control node; this node must be a member. */
     public static ClusterSingletons start(
-            ActorSystem<?> system,
-            List<SingletonSpec> table,
-            Controller.Context context,
-            Supplier<ClusterVersion> version) {
-        ClusterSingletons started = new ClusterSingletons(system, context.feed(), version);
+            ActorSystem<?> system, List<SingletonSpec> table, Controller.Context context) {
+        ClusterSingletons started = new ClusterSingletons(system, context.feed());
         for (SingletonSpec spec : table) {
-            ActorRef<Object> service = started.spawn(
-                    spec.name(),
-                    spec.enabled() ? started.gated(spec, spec.behavior().apply(context)) : idle());
             if (spec.enabled()) {
-                started.services.put(spec.name(), new Started(spec, service));
+                started.services.put(
+                        spec.name(), started.spawn(spec.name(), spec.behavior().apply(context)));
+            } else {
+                started.spawn(spec.name(), idle());
             }
         }
         return started;
@@ -85,24 +71,7 @@ public final class ClusterSingletons {
 
     /** The address of an enabled controller. */
     public ActorRef<Object> get(String name) {
-        return Objects.requireNonNull(services.get(name), name).actor();
-    }
-
-    private boolean isAvailable(SingletonSpec spec) {
-        return version.get().has(spec.feature());
-    }
-
-    /** Starts the controller when all control nodes have its feature. */
-    @SuppressWarnings("unchecked") // senders know the type of its messages
-    private Behavior<Object> gated(SingletonSpec spec, Behavior<?> controller) {
-        return Behaviors.setup(actor -> {
-            if (isAvailable(spec)) {
-                return (Behavior<Object>) controller;
-            }
-            actor.scheduleOnce(VERSION_POLL, actor.getSelf(), Done.done());
-            return Behaviors.receiveMessage(
-                    message -> message instanceof Done ? gated(spec, controller) : answerAsIdle(message));
-        });
+        return Objects.requireNonNull(services.get(name), name);
     }
 
     /** Other nodes may have the controller enabled, and check it. */
@@ -145,7 +114,7 @@ public final class ClusterSingletons {
                 .toArray(CompletableFuture[]::new));
     }
 
-    private CompletionStage<Void> working(Started service) {
+    private CompletionStage<Void> working(ActorRef<Object> service) {
         return trouble(service)
                 .handle((why, silence) -> silence == null && why.isEmpty())
                 .thenCompose(works -> works
@@ -155,12 +124,9 @@ public final class ClusterSingletons {
     }
 
     /** Completes with "" if the service does its work. */
-    private CompletionStage<String> trouble(Started service) {
-        if (!isAvailable(service.spec())) {
-            return CompletableFuture.completedFuture(""); // the oldest node may not know it
-        }
+    private CompletionStage<String> trouble(ActorRef<Object> service) {
         return AskPattern.<Object, StatusReply<Done>>ask(
-                        service.actor(), LivenessInterceptor.Ping::new, CHECK_TIMEOUT, system.scheduler())
+                        service, LivenessInterceptor.Ping::new, CHECK_TIMEOUT, system.scheduler())
                 .thenApply(reply -> reply.isSuccess() ? "" : Failures.text(reply.getError()));
     }
 }

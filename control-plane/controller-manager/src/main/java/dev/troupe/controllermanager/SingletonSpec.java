@@ -1,7 +1,6 @@
 package dev.troupe.controllermanager;
 
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.node.ClusterFeature;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -9,15 +8,10 @@ import org.apache.pekko.actor.typed.Behavior;
  * A controller that runs once in a cluster.
  *
  * @param name also that of its check in {@code /readyz}
- * @param feature it starts when all control nodes have this
  * @param enabled by the settings of this node
  */
 public record SingletonSpec(
-        String name,
-        Scope scope,
-        ClusterFeature feature,
-        boolean enabled,
-        Function<Controller.Context, Behavior<?>> behavior) {
+        String name, Scope scope, boolean enabled, Function<Controller.Context, Behavior<?>> behavior) {
     /** Where it runs, besides a real cluster. */
     public enum Scope {
         /** It acts on workloads, so {@code troupe plan} would be wrong without it. The simulator runs it too. */
@@ -27,11 +21,7 @@ public record SingletonSpec(
         CLUSTER_ONLY
     }
 
-    SingletonSpec since(ClusterFeature needed) {
-        return new SingletonSpec(name, scope, needed, enabled, behavior);
-    }
-
     SingletonSpec onlyIf(boolean condition) {
-        return new SingletonSpec(name, scope, feature, condition, behavior);
+        return new SingletonSpec(name, scope, condition, behavior);
     }
 }

@@ -26,7 +26,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.metrics.ResourceMetrics;
-import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.resource.ControllerActivator;
 import dev.troupe.resource.ObjectSharding;
@@ -137,25 +136,20 @@ public final class SingletonTable {
                 row("ephemeral-volume", PLANS, EphemeralVolumeController::create),
                 row("volume-protection", PLANS, VolumeProtection::create),
                 row(
-                                "volume-operations",
-                                PLANS,
-                                context -> VolumeOperationController.create(
-                                        context,
-                                        new Relocation(
-                                                SchedulerSettings.from(config).weights())::obstacles))
-                        .since(ClusterFeature.VOLUME_COPIES),
-                row("resource-claims", PLANS, ResourceClaimController::create).since(ClusterFeature.RESOURCE_CLAIMS),
-                row("device-taint-eviction", PLANS, DeviceTaintEviction::create).since(ClusterFeature.RESOURCE_CLAIMS),
+                        "volume-operations",
+                        PLANS,
+                        context -> VolumeOperationController.create(
+                                context,
+                                new Relocation(SchedulerSettings.from(config).weights())::obstacles)),
+                row("resource-claims", PLANS, ResourceClaimController::create),
+                row("device-taint-eviction", PLANS, DeviceTaintEviction::create),
                 row("terminated-pods", SIMULATOR, context -> TerminatedPods.create(context, config)),
-                row("volume-backup", CLUSTER_ONLY, this::volumeBackups).since(ClusterFeature.VOLUME_COPIES),
+                row("volume-backup", CLUSTER_ONLY, this::volumeBackups),
                 row("snapshot-api", CLUSTER_ONLY, SnapshotApiController::create)
-                        .since(ClusterFeature.VOLUME_COPIES)
                         .onlyIf(config.getBoolean(SnapshotApiController.ENABLED)),
-                row("volume-snapshots", PLANS, SnapshotController::create).since(ClusterFeature.VOLUME_COPIES),
-                row("snapshot-schedules", CLUSTER_ONLY, SnapshotScheduleController::create)
-                        .since(ClusterFeature.VOLUME_COPIES),
-                row("rollout-guard", CLUSTER_ONLY, context -> new NodeGuardPorts(node()).guard(context, kinds))
-                        .since(ClusterFeature.ROLLOUT_GUARD),
+                row("volume-snapshots", PLANS, SnapshotController::create),
+                row("snapshot-schedules", CLUSTER_ONLY, SnapshotScheduleController::create),
+                row("rollout-guard", CLUSTER_ONLY, context -> new NodeGuardPorts(node()).guard(context, kinds)),
                 row("volume-attachment", CLUSTER_ONLY, VolumeAttachmentController::create),
                 row(
                         "controller-activator",
@@ -163,7 +157,6 @@ public final class SingletonTable {
                         context -> ControllerActivator.create(
                                 node().entities(), context.feed(), KindRegistry.controlled(kinds))),
                 row("rebalancer", CLUSTER_ONLY, _ -> Rebalancer.create(node().evictions(), config))
-                        .since(ClusterFeature.IDLE_SINGLETONS)
                         .onlyIf(config.getBoolean(Rebalancer.ENABLED)));
     }
 
@@ -178,10 +171,9 @@ public final class SingletonTable {
                         SIMULATOR,
                         context -> ServiceAllocationRepairer.create(ranges.nodePorts(), context)),
                 row(
-                                "service-cidrs",
-                                CLUSTER_ONLY,
-                                context -> ServiceCidrController.create(ranges.clusterIps(context::feed), context))
-                        .since(ClusterFeature.SERVICE_CIDRS),
+                        "service-cidrs",
+                        CLUSTER_ONLY,
+                        context -> ServiceCidrController.create(ranges.clusterIps(context::feed), context)),
                 row("ingress-status-controller", CLUSTER_ONLY, IngressStatusController::create)
                         .onlyIf(ingress),
                 row(
@@ -189,10 +181,8 @@ public final class SingletonTable {
                                 CLUSTER_ONLY,
                                 context ->
                                         IngressCertificateController.create(CertificateSettings.from(config), context))
-                        .since(ClusterFeature.INGRESS_CERTIFICATES)
                         .onlyIf(ingress),
                 row("gateway-controller", CLUSTER_ONLY, GatewayController::create)
-                        .since(ClusterFeature.GATEWAY_API)
                         .onlyIf(ingress),
                 row(
                                 "load-balancer-controller",
@@ -204,10 +194,8 @@ public final class SingletonTable {
                                 "dns-rules",
                                 CLUSTER_ONLY,
                                 context -> DnsRulesController.create(ranges.dns(config, context::feed), context))
-                        .since(ClusterFeature.DNS_RULES)
                         .onlyIf(NetworkSwitches.from(config).enabled(NetworkPart.DNS)),
                 row("bgp-peer-controller", CLUSTER_ONLY, BgpPeerStatusController::create)
-                        .since(ClusterFeature.BGP)
                         .onlyIf(balancer));
     }
 
@@ -238,7 +226,7 @@ public final class SingletonTable {
     }
 
     private static SingletonSpec row(String name, Scope scope, Function<Controller.Context, Behavior<?>> behavior) {
-        return new SingletonSpec(name, scope, ClusterFeature.BASE, true, behavior);
+        return new SingletonSpec(name, scope, true, behavior);
     }
 
     private NodeParts node() {

@@ -8,8 +8,6 @@ import dev.troupe.cluster.membership.LivenessInterceptor;
 import dev.troupe.controller.HealthQuery;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.testkit.InMemoryCluster;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -43,11 +40,10 @@ class ClusterSingletonsTest {
         kit.shutdownTestKit();
     }
 
-    private static SingletonSpec failing(String name, ClusterFeature feature, boolean enabled) {
+    private static SingletonSpec failing(String name, boolean enabled) {
         return new SingletonSpec(
                 name,
                 SingletonSpec.Scope.CLUSTER_ONLY,
-                feature,
                 enabled,
                 _ -> Behaviors.<HealthQuery>receiveMessage(query -> {
                     query.answer().accept(Optional.of("it is broken"));
@@ -62,28 +58,19 @@ class ClusterSingletonsTest {
     }
 
     @Test
-    void aControllerStartsAndIsCheckedWhenAllControlNodesKnowIt() {
+    void anEnabledControllerStartsAndIsChecked() {
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         InMemoryCluster objects = new InMemoryCluster(InstantSource.system());
-        AtomicReference<ClusterVersion> version = new AtomicReference<>(new ClusterVersion(2));
         ClusterSingletons singletons = ClusterSingletons.start(
                 kit.system(),
-                List.of(
-                        failing("old", ClusterFeature.BASE, true),
-                        failing("new", ClusterFeature.BGP, true),
-                        failing("off", ClusterFeature.BASE, false)),
-                new Controller.Context(objects, objects, EventRecorder.NONE, InstantSource.system()),
-                version::get);
+                List.of(failing("on", true), failing("off", false)),
+                new Controller.Context(objects, objects, EventRecorder.NONE, InstantSource.system()));
 
-        assertThat(singletons.checks()).containsOnlyKeys("old", "new");
-        assertThat(isIdle(singletons.get("old"))).isFalse();
-        assertThat(isIdle(singletons.get("new"))).isTrue();
+        assertThat(singletons.checks()).containsOnlyKeys("on");
+        assertThat(isIdle(singletons.get("on"))).isFalse();
         Supplier<CompletionStage<String>> check =
-                Objects.requireNonNull(singletons.checks().get("new"));
-        assertThat(check.get()).isCompletedWithValue("");
-
-        version.set(ClusterVersion.CURRENT);
+                Objects.requireNonNull(singletons.checks().get("on"));
         await().atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .until(() -> check.get().toCompletableFuture().join().equals("it is broken"));

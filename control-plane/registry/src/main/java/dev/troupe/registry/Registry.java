@@ -18,8 +18,6 @@ import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -222,9 +220,6 @@ public final class Registry implements RegistryApi {
         if (feed.find(ResourceKey.clusterScoped(Resources.NAMESPACES, repository.namespace()))
                 .isEmpty()) {
             throw new Refusal(404, "NAME_UNKNOWN", "there is no namespace " + repository.namespace());
-        }
-        if (!ClusterVersion.lowest(controlNodes(feed).map(ClusterVersion::of)).has(ClusterFeature.REGISTRY)) {
-            throw Refusal.unavailable("the registry takes images when all control nodes are upgraded");
         }
     }
 

@@ -73,7 +73,6 @@ final class AcmeOrders {
     private final Map<ResourceKey, OrderRecord> records = new HashMap<>();
     private final Set<ResourceKey> asked = new HashSet<>();
     private OrderLimits limits = new OrderLimits();
-    private Optional<String> oldNode = Optional.empty();
     private long busy;
 
     private static final class Entry {
@@ -100,13 +99,8 @@ final class AcmeOrders {
         this.wake = wake;
     }
 
-    /**
-     * Comes first in each round.
-     *
-     * @param oldNode the name of a node that cannot answer challenges
-     */
-    void begin(CertificateRound round, Optional<String> oldNode) {
-        this.oldNode = oldNode;
+    /** Comes first in each round. */
+    void begin(CertificateRound round) {
         asked.clear();
         records.clear();
         limits = new OrderLimits();
@@ -180,9 +174,7 @@ final class AcmeOrders {
                         ? State.failed("RateLimited", "to keep the limits of the ACME server, " + when)
                         : State.failed("OrderFailed", record.error() + "; " + when);
             }
-            Optional<String> obstacle = CertificateStep.unreachable(wanted)
-                    .or(() -> oldNode.map(name -> "the node " + name + " must be upgraded to answer challenges"))
-                    .or(() -> start(round, wanted, record));
+            Optional<String> obstacle = CertificateStep.unreachable(wanted).or(() -> start(round, wanted, record));
             if (obstacle.isPresent()) {
                 return State.failed("CannotOrder", obstacle.get());
             }

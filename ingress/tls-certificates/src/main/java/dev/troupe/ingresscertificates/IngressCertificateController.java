@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -24,8 +23,6 @@ import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressCertificates;
 import dev.troupe.protocol.network.IngressClasses;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -74,9 +70,6 @@ public final class IngressCertificateController implements Reconciler<String> {
     /** The Secrets whose changes matter; read on the feed's thread too. */
     private final Set<ResourceKey> named = ConcurrentHashMap.newKeySet();
 
-    /** The ready nodes that cannot answer challenges. */
-    private final Set<String> oldNodes = new TreeSet<>();
-
     private int signed;
 
     /** Runs once in a cluster. */
@@ -115,27 +108,12 @@ public final class IngressCertificateController implements Reconciler<String> {
         filters.add(FeedFilter.of(CERT_MANAGER.resource()).named(CERT_MANAGER.name()));
         filters.add(FeedFilter.of(Resources.SECRETS).matching(secret -> named.contains(secret.key())));
         filters.add(AcmeOrders.RECORDS);
-        if (settings.hasServer()) {
-            filters.add(FeedFilter.of(Resources.NODES));
-        }
         return filters;
     }
 
     @Override
     public void changed(Change change, Consumer<String> queue) {
-        if (!change.object().key().resource().equals(Resources.NODES) || nodeChanged(change)) {
-            queue.accept(ALL);
-        }
-    }
-
-    private boolean nodeChanged(Change change) {
-        NodeView node = change.object().asNode();
-        boolean old = change.type() != Change.Type.DELETED
-                && node.status().isReady()
-                && node.status().kubeletVersion().endsWith("-troupe")
-                && !ClusterVersion.of(node).has(ClusterFeature.INGRESS_CERTIFICATES);
-        String name = change.object().key().name();
-        return old ? oldNodes.add(name) : oldNodes.remove(name);
+        queue.accept(ALL);
     }
 
     @Override
@@ -168,7 +146,7 @@ public final class IngressCertificateController implements Reconciler<String> {
                 round.find(HostClaims.HOLDERS) instanceof StoredObject map ? CertificateRound.data(map) : Map.of();
         HostClaims claims = claims(sites, held);
         CertificateStep.Facts facts = new CertificateStep.Facts(settings, claims, ca.pem(), round.now());
-        orders.begin(round, oldNodes.stream().findFirst());
+        orders.begin(round);
         renewals.begin(round);
         signed = 0;
         Map<ResourceKey, SiteStatus> statuses = new HashMap<>();

@@ -32,7 +32,7 @@ public final class Migrations {
     static final int OLDEST_BESIDE = 6;
 
     /** By schema, the oldest cluster version that can be a member with it. A version with a new command of the log adds a schema. */
-    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, 3));
+    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, 4));
 
     private Migrations() {}
 

@@ -6,8 +6,6 @@ public enum ClusterEvent {
     /** The node's allocatable resources changed. */
     NODE_ALLOCATABLE,
     NODE_LABELS,
-    /** The features that the node declares changed. */
-    NODE_FEATURES,
     /** The node's taints changed, or it was cordoned or uncordoned. */
     NODE_TAINTS,
     /** A pod left its node and released its resources. */

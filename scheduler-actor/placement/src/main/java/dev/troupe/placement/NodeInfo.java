@@ -2,7 +2,6 @@ package dev.troupe.placement;
 
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -16,7 +15,6 @@ record NodeInfo(
         boolean unschedulable,
         List<Taint> taints,
         Map<String, String> labels,
-        ClusterVersion version,
         long allocatableMillicores,
         long allocatableMemoryBytes,
         long allocatableEphemeralBytes,
@@ -33,7 +31,6 @@ record NodeInfo(
                 view.spec().unschedulable(),
                 view.spec().taints(),
                 node.header().labels(),
-                ClusterVersion.of(view),
                 allocatable.get(ResourceAmounts.CPU),
                 allocatable.get(ResourceAmounts.MEMORY),
                 allocatable.get(ResourceAmounts.EPHEMERAL_STORAGE),
@@ -46,9 +43,6 @@ record NodeInfo(
         Set<ClusterEvent> news = EnumSet.noneOf(ClusterEvent.class);
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
-        }
-        if (!version.equals(before.version)) {
-            news.add(ClusterEvent.NODE_FEATURES);
         }
         if (!labels.equals(before.labels)) {
             news.add(ClusterEvent.NODE_LABELS);

@@ -3,7 +3,6 @@ package dev.troupe.placement;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.select.Taint;
 import dev.troupe.placement.device.DeviceTable;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -111,10 +110,6 @@ public final class NodeTable {
 
     public Map<String, String> labels(int place) {
         return nodes[place].labels();
-    }
-
-    public ClusterVersion version(int place) {
-        return nodes[place].version();
     }
 
     public List<HostPort> usedPorts(int place) {

@@ -10,7 +10,6 @@ import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.placement.device.ClaimReference;
-import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.PodClaims;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeName the node to which it is bound, empty while it is pending
  * @param finished Succeeded or Failed: it uses no resources of its node any more
  * @param gated it has scheduling gates and must wait
- * @param neededFeature it runs only on nodes whose version has this
  * @param rank its priority
  * @param nodeSelector required labels of the node
  * @param requiredTerms required node affinity of which one term must match, null if the pod has none
@@ -41,7 +39,6 @@ public record PodInfo(
         String nodeName,
         boolean finished,
         boolean gated,
-        ClusterFeature neededFeature,
         String schedulerName,
         PodPriority rank,
         PodRequests requests,
@@ -68,7 +65,6 @@ public record PodInfo(
                 object.header().nodeName(),
                 pod.status().isFinished(),
                 !spec.schedulingGates().isEmpty(),
-                ClusterFeature.neededBy(spec),
                 scheduler.isEmpty() ? DEFAULT_SCHEDULER : scheduler,
                 PodPriority.of(pod),
                 PodRequests.of(pod, names),
@@ -123,7 +119,6 @@ public record PodInfo(
                 "",
                 finished,
                 gated,
-                neededFeature,
                 schedulerName,
                 rank,
                 requests,
@@ -145,7 +140,6 @@ public record PodInfo(
                 nodeName,
                 finished,
                 gated,
-                neededFeature,
                 schedulerName,
                 rank,
                 requests,

@@ -48,21 +48,6 @@ class FitErrorTest {
     }
 
     @Test
-    void keepsPodsFromNodesThatWouldIgnoreTheirFields() {
-        nodes.putNode(Builders.node("n1").stored());
-        PodBuilder pod = Builders.pod("default", "web");
-        ((ObjectNode) pod.spec().at("/containers/0")).put("restartPolicy", "Never");
-        assertThat(refusal(pod))
-                .startsWith("0/1 nodes are available: 1 node(s) didn't match Pod's required features. ");
-        var upgraded = Builders.node("n1")
-                .with(node -> node.withObjectProperty("status")
-                        .putArray("declaredFeatures")
-                        .add("RestartAllContainersOnContainerExits"));
-        assertThat(nodes.putNode(upgraded.stored())).containsExactly(ClusterEvent.NODE_FEATURES);
-        assertThat(fits(pod)).isTrue();
-    }
-
-    @Test
     void countsPods() {
         nodes.putNode(Builders.node("n1").allocatable("pods", "1").stored());
         nodes.putPod(info(Builders.pod("default", "one")), "n1");

@@ -17,9 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,7 +43,6 @@ final class AddressPools {
     private final Map<String, Map<String, Sharing>> holders = new LinkedHashMap<>();
 
     private final Map<String, Sharing> described = new HashMap<>();
-    private final SortedSet<String> olderNodes = new TreeSet<>();
     private final Map<Holder, String> held = new HashMap<>();
 
     /** A Service has at most one address of each family. */
@@ -133,11 +130,6 @@ final class AddressPools {
     boolean node(String name, Set<String> addresses) {
         Set<String> before = addresses.isEmpty() ? nodes.remove(name) : nodes.put(name, addresses);
         return !addresses.equals(before == null ? Set.of() : before);
-    }
-
-    /** Sets whether a node's version cannot serve shared addresses; returns whether that has changed. */
-    boolean olderNode(String name, boolean older) {
-        return older ? olderNodes.add(name) : olderNodes.remove(name);
     }
 
     /** Sets with whom a Service can share, before it is given an address; returns whether that has changed. */
@@ -249,12 +241,7 @@ final class AddressPools {
         if (isReserved(address)) {
             return Optional.of("an address of pods, Services or a node");
         }
-        boolean joins = holders.containsKey(address) && !holders.get(address).containsKey(service);
-        return conflict(service, address)
-                .or(() -> olderNodes.stream()
-                        .filter(_ -> joins)
-                        .findFirst()
-                        .map(node -> "in use, and cannot be shared until node " + node + " is upgraded"));
+        return conflict(service, address);
     }
 
     private Optional<String> conflict(String service, String address) {

@@ -19,8 +19,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.ClusterNetwork;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.BalancerAnnotations;
 import dev.troupe.service.plan.MachineAccess;
@@ -170,11 +168,8 @@ public final class LoadBalancerIpController implements Reconciler<String> {
                         .map(IpAddress::toString)
                         .collect(Collectors.toSet());
         String name = change.object().key().name();
-        boolean older = change.type() != Change.Type.DELETED
-                && !ClusterVersion.of(change.object().asNode()).has(ClusterFeature.SHARED_ADDRESSES);
-        boolean otherVersion = pools.olderNode(name, older);
         boolean otherState = nodes.nodeChanged(change);
-        if (pools.node(name, addresses) || otherVersion || otherState) {
+        if (pools.node(name, addresses) || otherState) {
             queueAll(queue);
         }
     }

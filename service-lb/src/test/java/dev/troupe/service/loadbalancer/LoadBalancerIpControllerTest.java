@@ -11,7 +11,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.service.plan.MachineAccess;
 import dev.troupe.service.plan.Place;
 import dev.troupe.service.plan.ServicePort;
@@ -174,18 +173,11 @@ class LoadBalancerIpControllerTest {
     }
 
     @Test
-    void servicesShareAnAddressWhenAllNodesCanAndTheirPortsDiffer() {
+    void servicesShareAnAddressWhenTheirPortsDiffer() {
         cluster.create(pool("main", "10.0.0.240/30"));
-        ResourceKey node = cluster.create(
-                        object("{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"old\"}}"))
-                .key();
         ResourceKey tcp = sharing("tcp", "metallb.io/", "TCP");
         awaitAddress(tcp, true);
         ResourceKey udp = sharing("udp", "metallb.universe.tf/", "UDP");
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(events.messages("AllocationFailed"))
-                        .anyMatch(message -> message.endsWith("cannot be shared until node old is upgraded")));
-        cluster.edit(node, old -> ClusterVersion.NODE_FEATURES.forEach(old.withArray("/status/declaredFeatures")::add));
         awaitAddress(udp, true);
 
         end();

@@ -1,8 +1,6 @@
 package dev.troupe.storage.backup;
 
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -18,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 record BackupNode(
         String name,
         String hostname,
-        boolean canCopy,
         boolean hasArchive,
         boolean isFenced,
         @Nullable Instant awaySince) {
@@ -30,13 +27,11 @@ record BackupNode(
     static BackupNode of(StoredObject object, @Nullable BackupNode before, Instant now) {
         NodeView node = object.asNode();
         boolean isReady = node.status().isReady();
-        boolean canCopy = ClusterVersion.of(node).has(ClusterFeature.VOLUME_COPIES);
         Instant since = before == null || before.awaySince == null ? now : before.awaySince;
         return new BackupNode(
                 object.key().name(),
                 VolumeHome.hostname(object.view()),
-                canCopy,
-                canCopy && VolumeArchive.isOn(object.view()),
+                VolumeArchive.isOn(object.view()),
                 !isReady
                         && node.spec().taints().stream()
                                 .anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE)),

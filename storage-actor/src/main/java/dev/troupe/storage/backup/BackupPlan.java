@@ -180,7 +180,7 @@ record BackupPlan(
         if (orders.size() > 1) {
             return Optional.of(discard(orders.getLast()));
         }
-        BackupNode home = home(bound).filter(BackupNode::canCopy).orElse(null);
+        BackupNode home = home(bound).orElse(null);
         if (home == null) {
             return Optional.empty();
         }

@@ -5,7 +5,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.ReconcileResult;
-import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Claim;
@@ -89,13 +90,11 @@ final class FilledVolumes {
                         != limit) {
             return "the annotation " + SizeLimit.KEY + " must be \"" + limit.text() + "\", as for the source";
         }
-        return objects.list(Resources.NODES, "").stream()
-                .filter(node -> !StorageObjects.makesCopies(node))
-                .filter(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL)
-                        || List.of(name, source.node()).contains(node.key().name()))
-                .findFirst()
-                .map(node -> "the node " + node.key().name() + " needs an upgrade before volumes can be copied")
-                .orElse("");
+        if (!ClusterVersion.of(target.asNode()).has(ClusterFeature.BASE)) {
+            // Troupe 0.1.0 would start the pod with an empty volume.
+            return "the node " + name + " needs an upgrade before volumes can be copied";
+        }
+        return "";
     }
 
     private CompletionStage<ReconcileResult> order(Claim claim, DataSource.Found source, StoredObject node) {

@@ -55,12 +55,6 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
         return node(node).filter(found -> found.asNode().status().isReady()).isPresent();
     }
 
-    boolean canCopy(String node) {
-        return node(node)
-                .filter(found -> ClusterVersion.of(found.asNode()).has(ClusterFeature.VOLUME_COPIES))
-                .isPresent();
-    }
-
     /** Whether the node is known to be off. One that still reports may still write, whatever its taints say. */
     boolean isFenced(String node) {
         return !isReady(node)

@@ -100,9 +100,6 @@ record NodeChoice(String node, String obstacle) {
         if (node.asNode().spec().unschedulable()) {
             return Optional.of("is cordoned");
         }
-        if (!facts.canCopy(name)) {
-            return Optional.of("runs a version that cannot copy volumes");
-        }
         boolean hasImages = SizeLimit.of(node.metadata().annotation(SizeLimit.KEY)) == SizeLimit.FILE_SYSTEM;
         for (LocalClaim claim : group) {
             if (claim.form() != VolumeForm.DIRECTORY && !hasImages) {

@@ -106,9 +106,6 @@ final class OperationStart {
     }
 
     private NextStep begin() {
-        if (facts.isReady(home) && !facts.canCopy(home)) {
-            return fail("the node " + home + " runs a version that cannot copy volumes");
-        }
         return switch (operation.type()) {
             case MOVE -> move();
             case REVERT -> revert();
@@ -233,9 +230,7 @@ final class OperationStart {
         if (asked.isEmpty()) {
             return fail("no ready node has a complete standby copy of the volume");
         }
-        return facts.isReady(asked) && facts.canCopy(asked)
-                ? start(asked, List.of(claim))
-                : fail("the node " + asked + " is not ready, or runs a version that cannot copy volumes");
+        return facts.isReady(asked) ? start(asked, List.of(claim)) : fail("the node " + asked + " is not ready");
     }
 
     private Optional<VolumeCopy> standby(LocalClaim of, String node) {

@@ -183,9 +183,7 @@ final class Standby {
                 .filter(node -> membersOn(node, unit).equals(unit.volumes()))
                 .findFirst()
                 .map(node -> new NodeChoice(node, ""))
-                .orElseGet(() -> facts.canCopy(home)
-                        ? NodeChoice.of(facts, group, "", present)
-                        : new NodeChoice("", "its node runs a version that cannot copy volumes"));
+                .orElseGet(() -> NodeChoice.of(facts, group, "", present));
     }
 
     private List<String> membersOn(String node, CopyUnit unit) {

@@ -8,10 +8,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -73,18 +69,11 @@ record DrainMoves(ObjectClient entities, ChangeFeed feed) {
                 .thenCompose(state -> CompletableFuture.failedFuture(refusal(claim, state)));
     }
 
-    /** Nothing would run the move before all control nodes can. */
     private boolean isDrained(String node) {
         return feed.find(ResourceKey.clusterScoped(Resources.NODES, node))
-                        .map(StoredObject::asNode)
-                        .filter(found ->
-                                found.spec().unschedulable() && found.status().isReady())
-                        .isPresent()
-                && ClusterVersion.lowest(feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
-                                .filter(other -> other.key().name().equals(node)
-                                        || other.header().labels().containsKey(NodeKeys.CONTROL_LABEL))
-                                .map(other -> ClusterVersion.of(other.asNode())))
-                        .has(ClusterFeature.VOLUME_COPIES);
+                .map(StoredObject::asNode)
+                .filter(found -> found.spec().unschedulable() && found.status().isReady())
+                .isPresent();
     }
 
     private static String progress(VolumeOperation move) {

@@ -8,7 +8,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -23,11 +22,8 @@ final class DrainMovesTest {
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
     private final WriteOptions options = WriteOptions.internal("test", clock.instant());
-    private final ResourceKey node = cluster.create(Builders.node("n1")
-                    .unschedulable()
-                    .with(tree ->
-                            ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add)))
-            .key();
+    private final ResourceKey node =
+            cluster.create(Builders.node("n1").unschedulable()).key();
     private final ResourceKey pod = cluster.create(Builders.pod("shop", "db")
                     .onNode("n1")
                     .ready(clock.instant())

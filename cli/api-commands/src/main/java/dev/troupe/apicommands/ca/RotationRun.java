@@ -95,7 +95,6 @@ public final class RotationRun {
                 throw e;
             }
         }
-        NodeReport.requireSupport(nodes());
         ObjectNode map = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         map.putObject("metadata").put("name", CaRotationKeys.CONFIG_MAP.name());
         return api.post(MAPS, map);

@@ -11,6 +11,7 @@ import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.UpgradeOrder;
@@ -76,7 +77,8 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
                     node.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL),
                     node.status().isReady(),
                     item.at("/status/nodeInfo/architecture").asText(),
-                    item.at("/status/nodeInfo/osImage").asText()));
+                    item.at("/status/nodeInfo/osImage").asText(),
+                    ClusterVersion.isRetired(node)));
         }
         return nodes;
     }
@@ -153,9 +155,6 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
         RestResponse response = request.send();
         if (!ClientCertificates.isOfNode(response.session(), node)) {
             throw new Refusal("the server at " + request.uri().getAuthority() + " is not the node " + node);
-        }
-        if (response.missing()) {
-            throw new TooOld(node);
         }
         if (response.denied()) {
             throw new Refusal(node + " accepts an upgrade only with an administrator's certificate, such as the one in"

@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Node;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Refusal;
 import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.PackageFormat;
 import dev.troupe.protocol.node.UpgradeOrder;
 import dev.troupe.protocol.node.UpgradeStatus;
@@ -126,6 +127,9 @@ public final class RollingUpgrade {
                 throw new IOException("there is no node " + name);
             }
         }
+        if (!order.rollback()) {
+            refuseRetired(all, names);
+        }
         String leader = progress.await(stepTimeout, cluster::journal)
                 .flatMap(JournalMembers::leader)
                 .orElse("");
@@ -135,6 +139,22 @@ public final class RollingUpgrade {
                         .thenComparing(node -> node.name().equals(leader))
                         .thenComparing(Node::name))
                 .toList();
+    }
+
+    /** A node of 0.1.0 that is away can be left out, because the cluster does not let it become Ready again. */
+    private static void refuseRetired(List<Node> all, List<String> names) throws IOException {
+        List<String> retired = new ArrayList<>();
+        for (Node node : all) {
+            boolean isSelected = names.isEmpty() || names.contains(node.name());
+            if (node.isRetired() && (isSelected || node.isReady())) {
+                retired.add(node.name());
+            }
+        }
+        if (!retired.isEmpty()) {
+            throw new IOException("these nodes run Troupe 0.1.0: " + String.join(", ", retired) + ". "
+                    + ClusterVersion.WAY_FROM_RETIRED
+                    + ".\nNothing was changed. With --node you can leave out nodes that are away.");
+        }
     }
 
     /** Finds what would stop the upgrade half-way, before it changes anything. */
@@ -292,12 +312,7 @@ public final class RollingUpgrade {
                 said = activity;
             }
             progress.pause(label + activity);
-            try {
-                job = current(node.name(), begun);
-            } catch (UpgradeNodes.TooOld e) {
-                progress.say(label + "runs a version that does not report on upgrades");
-                return;
-            }
+            job = current(node.name(), begun);
         }
         switch (job.phase()) {
             case DONE -> progress.say(label + "ready");

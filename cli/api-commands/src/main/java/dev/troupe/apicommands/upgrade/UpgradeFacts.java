@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param nodes all of them
  * @param schema of the database; empty if it cannot be read from here
  * @param exclusivePods as {@code namespace/name}, those that ask to be stopped when their node has no lease
- * @param doomedPods the running exclusive pods whose nodes kill them at the end of a lease, without any grace
+ * @param retiredNodes the names of the Ready nodes that run Troupe 0.1.0
  */
 public record UpgradeFacts(
         String installed,
@@ -20,15 +20,12 @@ public record UpgradeFacts(
         List<Node> nodes,
         Optional<SchemaState> schema,
         List<String> exclusivePods,
-        List<DoomedPod> doomedPods) {
+        List<String> retiredNodes) {
     public UpgradeFacts {
         nodes = List.copyOf(nodes);
         exclusivePods = List.copyOf(exclusivePods);
-        doomedPods = List.copyOf(doomedPods);
+        retiredNodes = List.copyOf(retiredNodes);
     }
-
-    /** @param isReplaced whether a controller creates it again */
-    public record DoomedPod(String namespace, String name, boolean isReplaced) {}
 
     /**
      * A node.

@@ -44,8 +44,6 @@ final class UpgradeHealth {
             boolean busy = false;
             try {
                 busy = cluster.status(other.name()).busy();
-            } catch (UpgradeNodes.TooOld answers) {
-                // It cannot have a job.
             } catch (IOException e) {
                 silent.add(other.name() + " does not answer (" + Failures.text(e) + ')');
             }

@@ -15,25 +15,17 @@ public interface UpgradeNodes {
      *
      * @param architecture its processor, such as {@code amd64}
      * @param osImage the name and the version of its distribution
+     * @param isRetired whether Troupe 0.1.0 has last reported it
      */
-    record Node(String name, boolean isControl, boolean isReady, String architecture, String osImage) {}
+    record Node(
+            String name, boolean isControl, boolean isReady, String architecture, String osImage, boolean isRetired) {}
 
     /** A server has answered no, so another attempt is useless. */
-    class Refusal extends IOException {
+    final class Refusal extends IOException {
         private static final long serialVersionUID = 1L;
 
         public Refusal(String message) {
             super(message);
-        }
-    }
-
-    /** A node runs a version that knows nothing of these upgrades. */
-    final class TooOld extends Refusal {
-        private static final long serialVersionUID = 1L;
-
-        public TooOld(String node) {
-            super(node + " runs a version of Troupe that cannot upgrade itself. Install the package on that machine by"
-                    + " hand this once; troupe upgrade plan shows the steps");
         }
     }
 

@@ -1,25 +1,16 @@
 package dev.troupe.apicommands.upgrade;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
-
-import dev.troupe.apicommands.upgrade.UpgradeFacts.DoomedPod;
 import dev.troupe.apicommands.upgrade.UpgradeFacts.Node;
 import dev.troupe.protocol.journal.SchemaState;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Says what an upgrade to the installed version would do. */
 public final class UpgradePreview {
     private static final int MAX_PODS = 5;
-
-    /** Unlike a cordon, this taint can be removed from all nodes without losing an administrator's choice. */
-    private static final String HOLD = "troupe.dev/upgrade:NoSchedule";
 
     private final UpgradeFacts facts;
     private final List<Node> order;
@@ -103,10 +94,9 @@ public final class UpgradePreview {
                                 + ")");
     }
 
-    /** Nodes that report their version work together with those of other versions, if both can use the database. */
+    /** Nodes from 0.2.0 on work together with those of other versions, if both can use the database. */
     private boolean isRolling() {
-        return canShareDatabase()
-                && order.stream().noneMatch(node -> node.version().isEmpty());
+        return canShareDatabase() && facts.retiredNodes().isEmpty();
     }
 
     private boolean canShareDatabase() {
@@ -119,12 +109,17 @@ public final class UpgradePreview {
     private void steps() {
         String names = String.join(", ", order.stream().map(Node::name).toList());
         lines.add("");
+        if (!facts.retiredNodes().isEmpty()) {
+            lines.add("These nodes run Troupe 0.1.0: " + String.join(", ", facts.retiredNodes()) + ". "
+                    + ClusterVersion.WAY_FROM_RETIRED
+                    + ", as these steps do. First read \"From 0.1.0\" in the manual's page on upgrades.");
+            lines.add("");
+        }
         lines.add("Steps:");
         step(
                 facts.isLocal()
                         ? "troupe backup FILE"
                         : "On a control node, with the program that prints this plan: troupe backup FILE");
-        boolean holdsPods = stopDoomedPods();
         if (isRolling()) {
             step((facts.isLocal()
                             ? "troupe node stop NAME, then troupe node start NAME"
@@ -142,29 +137,11 @@ public final class UpgradePreview {
             step("On every machine: systemctl stop troupe");
             step("Install the new version and run systemctl start troupe, one machine after the other: " + names);
         }
-        if (holdsPods) {
-            step("Let the stopped pods start: kubectl taint nodes --all " + HOLD + '-');
-        }
         step("Once you do not want to go back: troupe upgrade finish");
     }
 
     private void step(String text) {
         lines.add("  " + ++steps + ". " + text);
-    }
-
-    /** Scaling down is no way to stop them, because a StatefulSet may delete its claims then. */
-    private boolean stopDoomedPods() {
-        Map<String, String> byNamespace = facts.doomedPods().stream()
-                .filter(DoomedPod::isReplaced)
-                .collect(groupingBy(DoomedPod::namespace, TreeMap::new, mapping(DoomedPod::name, joining(" "))));
-        if (byNamespace.isEmpty()) {
-            return false;
-        }
-        step("The running version kills exclusive pods with SIGKILL when their node or the only control node restarts."
-                + " Stop them in order before you install anything. Their volumes stay, and new pods wait meanwhile:");
-        lines.add("       kubectl taint nodes --all " + HOLD);
-        byNamespace.forEach((namespace, names) -> lines.add("       kubectl -n " + namespace + " delete pod " + names));
-        return true;
     }
 
     private void clients() {
@@ -188,12 +165,6 @@ public final class UpgradePreview {
         namePods(
                 "Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace",
                 facts.exclusivePods());
-        namePods(
-                "The running version kills these exclusive pods, which no controller would replace if you deleted them",
-                facts.doomedPods().stream()
-                        .filter(pod -> !pod.isReplaced())
-                        .map(pod -> pod.namespace() + '/' + pod.name())
-                        .toList());
     }
 
     private void namePods(String what, List<String> pods) {

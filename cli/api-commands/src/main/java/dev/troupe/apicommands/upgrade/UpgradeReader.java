@@ -4,14 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.api.view.OwnerReferenceView;
-import dev.troupe.api.view.PodView;
 import dev.troupe.apicommands.access.Credentials;
-import dev.troupe.apicommands.upgrade.UpgradeFacts.DoomedPod;
 import dev.troupe.apicommands.upgrade.UpgradeFacts.Node;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.journal.SchemaState;
-import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.pod.ExclusivePods;
@@ -19,10 +15,8 @@ import dev.troupe.version.TroupeVersion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Reads the facts about a running cluster from its API. */
@@ -57,12 +51,13 @@ public final class UpgradeReader {
             Optional<SchemaState> schema,
             Predicate<String> isOtherBuild) {
         List<Node> found = new ArrayList<>();
-        Set<String> withoutGrace = new HashSet<>();
+        List<String> retired = new ArrayList<>();
         for (JsonNode node : nodes.path("items")) {
             JsonNode metadata = node.path("metadata");
             String name = Json.text(metadata, "name");
-            if (!ClusterVersion.of(NodeView.of(node)).has(ClusterFeature.RESTART_GRACE)) {
-                withoutGrace.add(name);
+            NodeView view = NodeView.of(node);
+            if (view.status().isReady() && ClusterVersion.isRetired(view)) {
+                retired.add(name);
             }
             found.add(new Node(
                     name,
@@ -71,19 +66,12 @@ public final class UpgradeReader {
                     isOtherBuild.test(name)));
         }
         List<String> exclusive = new ArrayList<>();
-        List<DoomedPod> doomed = new ArrayList<>();
         for (JsonNode pod : pods.path("items")) {
             ObjectMetaView metadata = ObjectMetaView.of(pod);
-            PodView view = PodView.of(pod);
-            if (withoutGrace.contains(view.spec().nodeName()) && ExclusivePods.is(pod)) {
-                if (view.status().phase().equals("Running")) {
-                    boolean isReplaced = metadata.ownerReferences().stream().anyMatch(OwnerReferenceView::controller);
-                    doomed.add(new DoomedPod(metadata.namespace(), metadata.name(), isReplaced));
-                }
-            } else if (ExclusivePods.askedTime(pod).isPresent()) {
+            if (ExclusivePods.askedTime(pod).isPresent()) {
                 exclusive.add(metadata.namespace() + '/' + metadata.name());
             }
         }
-        return new UpgradeFacts(TroupeVersion.TEXT, isLocal, found, schema, exclusive, doomed);
+        return new UpgradeFacts(TroupeVersion.TEXT, isLocal, found, schema, exclusive, retired);
     }
 }

@@ -74,11 +74,21 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void aReleasedNodeIsFoundBeforeAnythingChanges() {
-        cluster.released = "a";
+    void aNodeOf010IsRefusedBeforeAnythingChanges() {
+        cluster.retired = "a";
         assertThatThrownBy(() -> run(false))
-                .hasMessageContainingAll("a runs a version", "by hand", "Nothing was changed");
+                .hasMessageContainingAll("run Troupe 0.1.0: a.", "through 0.2.0 or 0.3.0", "Nothing was changed");
+        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run Troupe 0.1.0: a.");
         assertThat(cluster.jobs).isEmpty();
+    }
+
+    @Test
+    void aNodeOf010ThatIsAwayCanBeLeftOut() throws IOException {
+        cluster.retired = "a";
+        cluster.away = "a";
+        assertThatThrownBy(() -> run(false)).hasMessageContaining("run Troupe 0.1.0: a.");
+        run(false, "c1", "c2", "c3");
+        assertThat(cluster.restarts).containsExactly("c2", "c3", "c1");
     }
 
     @ParameterizedTest
@@ -179,7 +189,8 @@ class RollingUpgradeTest {
         String oldSystem = "";
         final List<String> restarts = new ArrayList<>();
         String failing = "";
-        String released = "";
+        String retired = "";
+        String away = "";
         String previousVersion = "0.3.0";
         Map<String, List<String>> pooled = Map.of();
         int tolerated = 1;
@@ -200,9 +211,10 @@ class RollingUpgradeTest {
                     .map(name -> new Node(
                             name,
                             name.startsWith("c"),
-                            true,
+                            !name.equals(away),
                             arm.contains(name) ? "arm64" : "amd64",
-                            name.equals(oldSystem) ? "Debian 12" : "Debian 13"))
+                            name.equals(oldSystem) ? "Debian 12" : "Debian 13",
+                            name.equals(retired)))
                     .toList();
         }
 
@@ -225,9 +237,6 @@ class RollingUpgradeTest {
         @Override
         public UpgradeStatus status(String node) throws IOException {
             answer();
-            if (node.equals(released)) {
-                throw new TooOld(node);
-            }
             return statusOf(node);
         }
 

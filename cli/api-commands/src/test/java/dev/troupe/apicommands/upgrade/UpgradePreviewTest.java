@@ -130,16 +130,6 @@ class UpgradePreviewTest {
     }
 
     @Test
-    void aNodeThatDoesNotReportItsVersionCannotWorkWithOthers() {
-        assertThat(plan(true, List.of(new Node("node-1", true, "", true)), CURRENT))
-                .contains(
-                        "database: schema 6, stays\n",
-                        "  3. troupe up, which starts node-1\n",
-                        "  All pods end with troupe down",
-                        "Going back: possible with the same steps");
-    }
-
-    @Test
     void saysWhenThereIsNothingToDo() {
         assertThat(plan(true, List.of(new Node("node-1", true, "0.2.0", false)), CURRENT))
                 .endsWith("\n\nNothing to do: every node runs the installed version.");
@@ -159,29 +149,35 @@ class UpgradePreviewTest {
         assertThat(facts.exclusivePods()).containsExactly("shop/db-0");
     }
 
-    @Test
-    void podsThatTheRunningVersionWouldKillAreStoppedInOrder() {
+    private static String planBesideAnOldNode(String readiness) {
         JsonNode nodes = Json.read("""
-            {"items":[{"metadata":{"name":"old","annotations":{"troupe.dev/version":"0.1.0"}}},
-                      {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.1.0"}},
-                        "status":{"declaredFeatures":["RestartAllContainersOnContainerExits"]}}]}""");
-        String pod = """
-            {"metadata":{"name":"%s","namespace":"shop","annotations":{"troupe.dev/exclusive":"true"},
-              "ownerReferences":[{"controller":%s}]},"spec":{"nodeName":"%s"},"status":{"phase":"%s"}}""";
-        JsonNode pods = Json.read("{\"items\":[%s,%s,%s,%s,%s]}"
-                .formatted(
-                        pod.formatted("db-0", true, "old", "Running"),
-                        pod.formatted("db-1", true, "old", "Running"),
-                        pod.formatted("db-2", true, "new", "Running"),
-                        pod.formatted("job", true, "old", "Succeeded"),
-                        pod.formatted("bare", false, "old", "Running")));
-        assertThat(UpgradePreview.lines(UpgradeReader.facts(nodes, pods, false, Optional.of(CURRENT), _ -> false)))
-                .containsSubsequence(
-                        "       kubectl taint nodes --all troupe.dev/upgrade:NoSchedule",
-                        "       kubectl -n shop delete pod db-0 db-1",
-                        "  4. Let the stopped pods start: kubectl taint nodes --all troupe.dev/upgrade:NoSchedule-")
-                .anyMatch(line -> line.endsWith("restart-grace: shop/db-2"))
-                .anyMatch(line -> line.endsWith("if you deleted them: shop/bare"));
+            {"items":[{"metadata":{"name":"old"},
+                       "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"%s"}]}},
+                      {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.2.0"}},
+                       "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"True"}],
+                                 "declaredFeatures":["TroupeClusterVersion4"]}}]}""".formatted(readiness));
+        UpgradeFacts facts = UpgradeReader.facts(nodes, Json.object(), true, Optional.of(CURRENT), _ -> false);
+        return String.join("\n", UpgradePreview.lines(facts));
+    }
+
+    @Test
+    void besideANodeOf010AllNodesStop() {
+        assertThat(planBesideAnOldNode("True"))
+                .contains(
+                        "These nodes run Troupe 0.1.0: old. ",
+                        "goes through 0.2.0 or 0.3.0",
+                        "database: schema 6, stays\n",
+                        "  3. troupe up, which starts old, new\n",
+                        "  All pods end with troupe down",
+                        "Going back: possible with the same steps")
+                .doesNotContain("one node after the other");
+    }
+
+    @Test
+    void aNodeOf010ThatIsAwayDoesNotStopTheOthers() {
+        assertThat(planBesideAnOldNode("Unknown"))
+                .contains("one node after the other")
+                .doesNotContain("0.1.0");
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -247,15 +248,11 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
     }
 
-    /** An older release ignores what it does not know: it would send in the clear, or start parts that are off. */
-    private void checkRelease(JoinRequest request) {
-        ClusterNetwork now = network.current();
-        boolean plain = !now.families().contains(IpFamily.V6)
-                && now.encryption() == ClusterNetwork.Encryption.NONE
-                && settings.overlay().disabled().isEmpty();
-        if (!plain && !request.followsNetwork()) {
-            throw ApiException.badRequest("the cluster has IPv6, encryption or parts of its network switched off, which"
-                    + " the release of Troupe on this machine cannot follow; upgrade it first");
+    /** The last release of 0.1.0 sends the same request as 0.2.0. It is refused when it reports its Node. */
+    private static void checkRelease(JoinRequest request) {
+        if (!request.followsNetwork()) {
+            throw ApiException.badRequest("this machine has Troupe 0.1.0; install the cluster's version on it. "
+                    + ClusterVersion.WAY_FROM_RETIRED);
         }
     }
 

@@ -4,7 +4,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.cluster.membership.MemberReachability;
 import dev.troupe.persistence.replication.JournalGroup;
 import dev.troupe.persistence.replication.Topic;
-import dev.troupe.protocol.node.ClusterFeature;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,9 +68,9 @@ public final class LeaseQuestions implements MemberReachability {
         joined.questions().answer(TOPIC, this::answer);
     }
 
-    /** Whether all control nodes answer them. */
-    boolean areUnderstood() {
-        return group != null && voters.allHave(ClusterFeature.LEASE_QUESTIONS);
+    /** Whether the journal is replicated. With a shared database, messages of actors carry the votes. */
+    boolean isOpen() {
+        return group != null;
     }
 
     private Agreement answer(Renewals renewals) {
@@ -132,7 +131,7 @@ public final class LeaseQuestions implements MemberReachability {
     /** Whether a member cannot have the API's address: it is given up, or no voter has renewed its lease. */
     @Override
     public boolean isUnreachable(Member member, CurrentClusterState state) {
-        Long end = areUnderstood() ? knownEnds.get(Voters.nameOf(member)) : null;
+        Long end = knownEnds.get(Voters.nameOf(member));
         return voters.isUnreachable(member, state) || (end != null && end - System.nanoTime() < 0);
     }
 }

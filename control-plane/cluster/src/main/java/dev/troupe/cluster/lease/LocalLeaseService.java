@@ -49,7 +49,7 @@ public final class LocalLeaseService implements NodeLeaseService {
     @Override
     public CompletionStage<Renewal> renew(String node, Duration slower) {
         Duration declared = slower.compareTo(settings.slowest()) > 0 ? settings.slowest() : slower;
-        Duration offered = voters.readBatches() ? settings.slower(workers.count()) : Duration.ZERO;
+        Duration offered = settings.slower(workers.count());
         CompletableFuture<Boolean> granted = new CompletableFuture<>();
         if (voters.isAlone()) {
             granted.complete(!voters.isMember(node) && vote.agreesToWorker(node, declared));

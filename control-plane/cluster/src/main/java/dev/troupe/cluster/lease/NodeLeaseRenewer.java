@@ -161,10 +161,7 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
     }
 
     private void askForWorkers() {
-        if (!voters.readBatches()) {
-            collected.forEach(request -> tellVoters(
-                    new NodeLeaseVoter.RenewWorker(request.node(), ballots.begin(List.of(request)), answers)));
-        } else if (!collected.isEmpty()) {
+        if (!collected.isEmpty()) {
             Map<String, Long> workers = new HashMap<>();
             collected.forEach(
                     request -> workers.merge(request.node(), request.slower().toMillis(), Math::max));
@@ -179,15 +176,11 @@ public final class NodeLeaseRenewer extends AbstractBehavior<NodeLeaseRenewer.Co
 
     /** Sends only one of the two forms, so that no vote counts twice. */
     private void send(long ballot, LeaseQuestions.Renewals question, NodeLeaseVoter.Command message) {
-        if (questions.areUnderstood()) {
+        if (questions.isOpen()) {
             ActorRef<Command> self = getContext().getSelf();
             lastQuestions = questions.ask(question, nodes -> self.tell(new Answer(ballot, nodes::contains)));
         } else {
-            tellVoters(message);
+            registries.forEach(registry -> registry.tell(message));
         }
-    }
-
-    private void tellVoters(NodeLeaseVoter.Command command) {
-        registries.forEach(registry -> registry.tell(command));
     }
 }

@@ -31,7 +31,6 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
     @JsonSubTypes({
         @JsonSubTypes.Type(value = Renew.class, name = "renew"),
-        @JsonSubTypes.Type(value = RenewWorker.class, name = "renew-worker"),
         @JsonSubTypes.Type(value = RenewWorkers.class, name = "renew-workers"),
         @JsonSubTypes.Type(value = WorkerLeft.class, name = "worker-left"),
         @JsonSubTypes.Type(value = Fence.class, name = "fence"),
@@ -43,13 +42,8 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
     public record Renew(String node, long number, ActorRef<Renewed> replyTo) implements Command {}
 
     /**
-     * Requests the renewal for a node that is no member, sent through one of the control nodes. The request also serves
-     * as the worker's heartbeat.
-     */
-    public record RenewWorker(String node, long number, ActorRef<Renewed> replyTo) implements Command {}
-
-    /**
-     * As {@link RenewWorker}, for many. Only for members with the feature {@code LEASE_BATCHES}.
+     * Requests the renewals for nodes that are no members, sent through one of the control nodes. The request also serves
+     * as the heartbeat of these workers.
      *
      * @param slowerMillis for each worker, how much longer than usual it may wait before its next request
      */
@@ -100,11 +94,6 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
         switch (command) {
             case Renew renew -> {
                 if (!agreed(List.of(renew.node()), Map.of()).isEmpty()) {
-                    answer(renew.replyTo(), new Renewed(renew.number()));
-                }
-            }
-            case RenewWorker renew -> {
-                if (!agreed(List.of(), Map.of(renew.node(), 0L)).isEmpty()) {
                     answer(renew.replyTo(), new Renewed(renew.number()));
                 }
             }

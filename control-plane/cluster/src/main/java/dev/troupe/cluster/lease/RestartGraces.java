@@ -7,8 +7,6 @@ import dev.troupe.api.StopAfter;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.RestartGrace;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.pod.PodPhases;
@@ -62,11 +60,6 @@ public final class RestartGraces {
     }
 
     private CompletionStage<Void> grant(Set<String> nodes) {
-        if (!members()
-                .allMatch(member -> ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.RESTART_GRACE))) {
-            LOG.info("no restart grace for the exclusive pods of {}: a control node runs an older version", nodes);
-            return CompletableFuture.completedFuture(null);
-        }
         return CompletableFuture.allOf(nodes.stream().map(this::write).toArray(CompletableFuture[]::new));
     }
 

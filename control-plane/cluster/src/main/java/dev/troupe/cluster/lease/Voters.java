@@ -1,7 +1,5 @@
 package dev.troupe.cluster.lease;
 
-import dev.troupe.cluster.membership.MemberVersions;
-import dev.troupe.protocol.node.ClusterFeature;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
@@ -43,14 +41,6 @@ public final class Voters {
     /** Whether this node's vote is a majority, and no other member needs the heartbeats. */
     boolean isAlone() {
         return cluster.state().members().size() == 1 && count() == 1 && includeSelf();
-    }
-
-    boolean readBatches() {
-        return allHave(ClusterFeature.LEASE_BATCHES);
-    }
-
-    boolean allHave(ClusterFeature feature) {
-        return MemberVersions.lowest(cluster).has(feature);
     }
 
     /** A worker must not renew the lease of a member. */

@@ -1,17 +1,29 @@
 package dev.troupe.cluster.membership;
 
+import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
-import java.util.stream.StreamSupport;
+import java.io.IOException;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** The version of the control nodes. */
 public final class MemberVersions {
     private MemberVersions() {}
 
-    /** What all members of the gossip cluster can do now. It falls again if a node goes back to an older release. */
-    public static ClusterVersion lowest(Cluster cluster) {
-        return ClusterVersion.lowest(
-                StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-                        .map(member -> ClusterVersion.declaredBy(member.getRoles())));
+    /**
+     * Ends the start of a control node that has met one of Troupe 0.1.0.
+     *
+     * @param cluster the gossip cluster, of which this node is a member
+     * @throws IOException if a member runs that version
+     */
+    public static void refuseRetired(Cluster cluster) throws IOException {
+        for (Member member : cluster.state().getMembers()) {
+            boolean isGone = member.status() == MemberStatus.down() || member.status() == MemberStatus.exiting();
+            if (!isGone && !ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.BASE)) {
+                throw new IOException("the control node at "
+                        + member.address().host().get() + " runs Troupe 0.1.0. " + ClusterVersion.WAY_FROM_RETIRED);
+            }
+        }
     }
 }

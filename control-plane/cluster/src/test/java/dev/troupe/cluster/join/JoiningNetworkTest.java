@@ -54,17 +54,18 @@ class JoiningNetworkTest {
     }
 
     @Test
-    void anOlderReleaseJoinsOnlyANetworkThatItKnows() {
+    void aMachineOf010IsRefused() {
         JoinRequest older = request("192.0.2.2", false);
         for (NodeJoinHandler other : List.of(
+                handler(PLAIN),
                 handler(PLAIN.with(ClusterNetwork.Encryption.WIREGUARD)),
                 handler(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/108")),
                 handler(PLAIN, "pod-network"))) {
-            assertThatThrownBy(() -> other.admit(older, TOKEN)).hasMessageContaining("upgrade it first");
+            assertThatThrownBy(() -> other.admit(older, TOKEN))
+                    .hasMessageContainingAll("has Troupe 0.1.0", "through 0.2.0 or 0.3.0");
             assertThat(other.admit(request("192.0.2.2", true), TOKEN).podSubnet())
                     .isEqualTo("10.17.1.0/24");
         }
-        assertThat(handler(PLAIN).admit(older, TOKEN).podSubnet()).isEqualTo("10.17.1.0/24");
     }
 
     @Test

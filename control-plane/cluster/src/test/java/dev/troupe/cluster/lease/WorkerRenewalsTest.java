@@ -60,11 +60,11 @@ class WorkerRenewalsTest {
         private final ActorRef<NodeLeaseRenewer.Command> renewer;
         private final LocalLeaseService service;
 
-        ControlNode(int count, String role) {
+        ControlNode(int count) {
             kit = ActorTestKit.create(ConfigFactory.parseMap(Map.of(
                     "pekko.actor.provider", "cluster",
                     "pekko.cluster.jmx.enabled", "off",
-                    "pekko.cluster.roles", List.of("control", "name-c", role),
+                    "pekko.cluster.roles", List.of("control", "name-c"),
                     "pekko.coordinated-shutdown.run-by-actor-system-terminate", "off",
                     "pekko.remote.artery.canonical.hostname", "127.0.0.1",
                     "pekko.remote.artery.canonical.port", 0)));
@@ -126,7 +126,7 @@ class WorkerRenewalsTest {
 
     @Test
     void aBatchRenewsAllWorkersThatNoMajorityHasFenced() {
-        try (ControlNode node = new ControlNode(3, "lease-batches")) {
+        try (ControlNode node = new ControlNode(3)) {
             node.votes.get(0).fence("fenced");
             node.votes.get(1).fence("fenced");
             node.votes.get(1).fence("doubted");
@@ -141,22 +141,12 @@ class WorkerRenewalsTest {
             assertThat(heartbeats.slower("free"))
                     .as("a declaration has a limit")
                     .isEqualTo(SLOWER);
-            assertThat(sent).noneMatch(NodeLeaseVoter.RenewWorker.class::isInstance);
-        }
-    }
-
-    @Test
-    void withAnOlderMemberThereAreNoBatchesAndNobodySlowsDown() {
-        try (ControlNode node = new ControlNode(3, "older")) {
-            assertThat(node.renew("w")).isEqualTo(new Renewal(LONG, Duration.ZERO));
-            await().atMost(LONG).until(() -> sent.stream().anyMatch(NodeLeaseVoter.RenewWorker.class::isInstance));
-            assertThat(sent).noneMatch(NodeLeaseVoter.RenewWorkers.class::isInstance);
         }
     }
 
     @Test
     void theOnlyControlNodeAnswersAtOnceAndKeepsItsFences() {
-        try (ControlNode node = new ControlNode(1, "lease-batches")) {
+        try (ControlNode node = new ControlNode(1)) {
             assertThat(node.service.renew("w", Duration.ZERO)).isCompletedWithValue(new Renewal(LONG, SLOWER));
             node.votes.getFirst().fence("w");
             for (String refused : List.of("w", "c")) {

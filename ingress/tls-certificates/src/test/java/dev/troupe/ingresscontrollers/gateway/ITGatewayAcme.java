@@ -11,7 +11,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressCertificates;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,9 +31,6 @@ final class ITGatewayAcme {
     void aListenerGetsItsCertificateAlthoughHttpIsRedirected(@TempDir Path folder) throws IOException {
         ActorTestKit testKit = ActorTestKit.create();
         try (GatewayCluster cluster = new GatewayCluster(testKit)) {
-            cluster.objects.edit(
-                    GatewayCluster.NODE,
-                    node -> node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
             cluster.startProxy();
             cluster.put("HTTPRoute", "shop/redirect", """
                     spec: {parentRefs: [{name: 'web', sectionName: 'http'}],
@@ -58,13 +54,6 @@ final class ITGatewayAcme {
                 cluster.awaitConditions("Gateway", "shop/web", "", "troupe.dev/CertificatesReady=False/CannotOrder");
 
                 cluster.put("Service", "shop/gateway-web", "status: {loadBalancer: {ingress: [{ip: '192.0.2.80'}]}}");
-                GatewayCluster.eventually(() -> assertThat(cluster.at("Gateway", "shop/web", "/status/conditions")
-                                .toString())
-                        .contains("the node first must be upgraded"));
-
-                cluster.objects.edit(
-                        GatewayCluster.NODE,
-                        node -> ClusterVersion.NODE_FEATURES.forEach(node.withArray("/status/declaredFeatures")::add));
                 await().atMost(Duration.ofMinutes(2))
                         .ignoreExceptions()
                         .untilAsserted(

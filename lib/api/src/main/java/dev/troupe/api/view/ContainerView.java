@@ -57,16 +57,6 @@ public final class ContainerView {
                 Integer.MAX_VALUE, delay + period * probe.path(threshold).asInt());
     }
 
-    public boolean hasRestartPolicy() {
-        return !Json.text(tree, "restartPolicy").isEmpty();
-    }
-
-    public boolean hasVariablesFromFiles() {
-        return tree.path("env")
-                .valueStream()
-                .anyMatch(variable -> variable.path("valueFrom").has("fileKeyRef"));
-    }
-
     /** Whether one of its rules restarts all containers of the pod. */
     public boolean canRestartAll() {
         return PodLifecycle.canRestartAll(restartRules());

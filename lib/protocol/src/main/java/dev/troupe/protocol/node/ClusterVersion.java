@@ -14,22 +14,22 @@ import java.util.stream.Stream;
 public record ClusterVersion(int number) {
     public static final ClusterVersion CURRENT = new ClusterVersion(6);
 
-    /** Kubernetes' name for a feature that came with version 3. Nodes of that version declare no number, but this. */
-    private static final String RESTART_ALL = "RestartAllContainersOnContainerExits";
+    /** Ends each message that refuses a node of 0.1.0. */
+    public static final String WAY_FROM_RETIRED = "A rolling upgrade from Troupe 0.1.0 goes through 0.2.0 or 0.3.0."
+            + " You can also stop all nodes, and then start them with the new version";
 
-    private static final String LEASE_BATCHES = "lease-batches";
+    /** Stands for all that declare no number: the releases of 0.1.0, and Nodes that no agent of Troupe has reported. */
+    private static final ClusterVersion UNDECLARED = new ClusterVersion(3);
+
     private static final String PREFIX = "TroupeClusterVersion";
     private static final Pattern DECLARATION = Pattern.compile(PREFIX + "\\d{1,6}");
 
     /** A Node's {@code status.declaredFeatures}. Each version replaces that list, so it is also right after a rollback. */
-    public static final List<String> NODE_FEATURES = List.of(RESTART_ALL, PREFIX + CURRENT.number);
+    public static final List<String> NODE_FEATURES =
+            List.of("RestartAllContainersOnContainerExits", PREFIX + CURRENT.number);
 
-    /** A control node's roles in the gossip cluster. Version 3 looks for the first two. */
-    public static final List<String> MEMBER_ROLES = List.of("restart-grace", LEASE_BATCHES, PREFIX + CURRENT.number);
-
-    /** Version 3 looks for these annotations of a Node. */
-    public static final List<String> NODE_ANNOTATIONS =
-            List.of("troupe.dev/honours-stop-after", "troupe.dev/follows-ca-rotation");
+    /** A control node's roles in the gossip cluster. */
+    public static final List<String> MEMBER_ROLES = List.of(PREFIX + CURRENT.number);
 
     /** The version that a node has declared, by its {@link #NODE_FEATURES} or its {@link #MEMBER_ROLES}. */
     public static ClusterVersion declaredBy(Collection<String> names) {
@@ -38,11 +38,19 @@ public record ClusterVersion(int number) {
                 return new ClusterVersion(Integer.parseInt(name.substring(PREFIX.length())));
             }
         }
-        return new ClusterVersion(names.contains(RESTART_ALL) || names.contains(LEASE_BATCHES) ? 3 : 2);
+        return UNDECLARED;
     }
 
     public static ClusterVersion of(NodeView node) {
         return declaredBy(node.status().declaredFeatures());
+    }
+
+    /**
+     * Returns whether Troupe 0.1.0 has last reported this Node. That version may not run beside this one. The machine may be away,
+     * or may have been upgraded since.
+     */
+    public static boolean isRetired(NodeView node) {
+        return node.status().kubeletVersion().endsWith("-troupe") && !of(node).has(ClusterFeature.BASE);
     }
 
     /** What all of them can do. */

@@ -54,7 +54,7 @@ public final class ExclusivePods {
     /** The time without a lease after which the pod has certainly been stopped; empty if it may still run. */
     public static Optional<Duration> certainlyStoppedAfter(StoredObject pod, ChangeFeed feed) {
         boolean hasDays = pod.metadata().annotation(StopAfter.ANNOTATION).contains("d");
-        ClusterFeature needed = hasDays ? ClusterFeature.STOP_AFTER_DAYS : ClusterFeature.STOP_AFTER;
+        ClusterFeature needed = hasDays ? ClusterFeature.STOP_AFTER_DAYS : ClusterFeature.BASE;
         boolean understood = (!hasDays && pod.metadata().annotation(ANNOTATION).equals("true"))
                 || feed.find(ResourceKey.clusterScoped(
                                 Resources.NODES, pod.header().nodeName()))

@@ -12,11 +12,11 @@ class ClusterVersionTest {
     /** The first three are what the releases before 0.2.0 declare. */
     @ParameterizedTest
     @CsvSource({
-        "control name-a, 2",
+        "control name-a, 3",
         "control restart-grace lease-batches, 3",
         "RestartAllContainersOnContainerExits, 3",
         "lease-batches TroupeClusterVersion12, 12",
-        "TroupeClusterVersion99999999999, 2"
+        "TroupeClusterVersion99999999999, 3"
     })
     void readsWhatANodeDeclares(String names, int number) {
         assertThat(ClusterVersion.declaredBy(List.of(names.split(" "))).number())
@@ -30,13 +30,12 @@ class ClusterVersionTest {
                 .map(ClusterVersion::declaredBy)
                 .containsOnly(ClusterVersion.CURRENT);
         assertThat(ClusterVersion.NODE_FEATURES).isSorted().contains("RestartAllContainersOnContainerExits");
-        assertThat(ClusterVersion.MEMBER_ROLES).contains("restart-grace", "lease-batches");
     }
 
     @Test
     void oneOlderNodeHoldsAFeatureBack() {
-        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(3)));
-        assertThat(mixed.has(ClusterFeature.LEASE_BATCHES)).isTrue();
-        assertThat(mixed.has(ClusterFeature.LEASE_QUESTIONS)).isFalse();
+        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(5)));
+        assertThat(mixed.has(ClusterFeature.VOLUME_UNITS)).isTrue();
+        assertThat(mixed.has(ClusterFeature.POOL_REPORTS)).isFalse();
     }
 }

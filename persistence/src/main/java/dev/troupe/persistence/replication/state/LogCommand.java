@@ -10,7 +10,7 @@ import java.util.List;
 public sealed interface LogCommand {
     /** What a member needs to read it. A member that meets an unknown command can never apply the log again. */
     default ClusterFeature feature() {
-        return ClusterFeature.REPLICATED_LOG;
+        return ClusterFeature.BASE;
     }
 
     /** Adds rows to the journal. Each job is stored or refused as a whole. */

@@ -4,7 +4,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.placement.NodeTable;
 import dev.troupe.placement.PodInfo;
-import dev.troupe.protocol.node.ClusterFeature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -195,10 +194,6 @@ public final class DeviceAttempt {
             return Outcome.refused("resourceclaim not available on the node");
         }
         ExtendedClaim extended = extended(nodes, place);
-        if (extended != null && !nodes.version(place).has(ClusterFeature.RESOURCE_CLAIMS)) {
-            // A node of an older release does not know this claim, and would start the pod without its devices.
-            return Outcome.refused("node(s) didn't match Pod's required features");
-        }
         List<Demand> all = extended == null
                 ? demands
                 : Stream.concat(demands.stream(), Stream.of(Demand.of(extended.claim())))

@@ -55,10 +55,6 @@ public final class DynamicResourcesFit implements Filter {
     @Override
     public Set<ClusterEvent> helpedBy() {
         return EnumSet.of(
-                ClusterEvent.NODE_ADDED,
-                ClusterEvent.NODE_LABELS,
-                ClusterEvent.NODE_FEATURES,
-                ClusterEvent.NODE_ALLOCATABLE,
-                ClusterEvent.DEVICES);
+                ClusterEvent.NODE_ADDED, ClusterEvent.NODE_LABELS, ClusterEvent.NODE_ALLOCATABLE, ClusterEvent.DEVICES);
     }
 }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.testkit.Builders;
-import dev.troupe.testkit.NodeBuilder;
 import dev.troupe.testkit.PodBuilder;
 import java.util.List;
 
@@ -21,14 +19,6 @@ public final class DeviceObjects {
     private static ObjectNode object(String kind, String name, String spec) {
         return json("{'apiVersion':'resource.k8s.io/v1','kind':'%s','metadata':{'name':'%s'},'spec':{%s}}"
                 .formatted(kind, name, spec));
-    }
-
-    /** A node of a release that prepares claims. */
-    public static NodeBuilder node(String name) {
-        return Builders.node(name)
-                .with(node -> node.withObjectProperty("status")
-                        .putArray("declaredFeatures")
-                        .add(ClusterVersion.NODE_FEATURES.getLast()));
     }
 
     /** The class {@code gpu}, of the driver {@code gpu.io}. */

@@ -76,9 +76,9 @@ public final class ContentSteps {
             return StorageStep.NOTHING;
         }
         Optional<StoredObject> home = objects.nodeOf(volume);
-        if (home.filter(StorageObjects::makesCopies).isEmpty()) {
-            String state = home.isEmpty() ? " is not in the cluster" : " needs an upgrade to take snapshots";
-            return Statuses.failed(content.object(), "the node of the volume " + handle + state, now);
+        if (home.isEmpty()) {
+            return Statuses.failed(
+                    content.object(), "the node of the volume " + handle + " is not in the cluster", now);
         }
         String node = home.get().key().name();
         String name = volume.key().name();

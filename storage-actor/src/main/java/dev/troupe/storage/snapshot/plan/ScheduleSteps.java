@@ -286,7 +286,7 @@ public final class ScheduleSteps {
         return hasApi()
                 && !VolumeHome.isClosed(volume.view())
                 && objects.nodeOf(volume)
-                        .filter(node -> node.asNode().isWorking() && StorageObjects.makesCopies(node))
+                        .filter(node -> node.asNode().isWorking())
                         .isPresent();
     }
 

@@ -3,8 +3,6 @@ package dev.troupe.storage.snapshot.plan;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -47,9 +45,5 @@ public interface StorageObjects {
         return list(Resources.NODES, "").stream()
                 .filter(node -> VolumeHome.isOn(volume.view(), node.view()))
                 .findFirst();
-    }
-
-    static boolean makesCopies(StoredObject node) {
-        return ClusterVersion.of(node.asNode()).has(ClusterFeature.VOLUME_COPIES);
     }
 }

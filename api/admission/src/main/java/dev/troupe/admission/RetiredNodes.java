@@ -1,0 +1,29 @@
+package dev.troupe.admission;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.patch.MergePatch;
+import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.ClusterVersion;
+
+/** Keeps a worker of Troupe 0.1.0 from becoming Ready, because it would ignore much of what this version asks of a node. */
+final class RetiredNodes {
+    private RetiredNodes() {}
+
+    /** Refuses a write in which a node of 0.1.0 reports that it is Ready. */
+    static void check(ResourceKey key, ObjectNode written, ChangeFeed feed) {
+        if (!NodeView.of(written).status().isReady()) {
+            return;
+        }
+        // A patch has only the fields that change. That of an upgraded node replaces the stored version.
+        ObjectNode stored = feed.find(key).map(node -> node.tree().deepCopy()).orElseGet(Json::object);
+        if (ClusterVersion.isRetired(NodeView.of(MergePatch.apply(stored, written.deepCopy())))) {
+            throw NodeRestriction.refused(
+                    key,
+                    "this node runs Troupe 0.1.0; stop it, and install the cluster's version. "
+                            + ClusterVersion.WAY_FROM_RETIRED);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.troupe.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Join;
+import org.junit.jupiter.api.Test;
+
+class MemberVersionsTest {
+    private static void checkMemberWith(String roles) throws IOException {
+        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
+                pekko.actor.provider = cluster
+                pekko.cluster { roles = [%s], jmx.enabled = off }
+                pekko.coordinated-shutdown.run-by-actor-system-terminate = off
+                pekko.remote.artery.canonical { hostname = 127.0.0.1, port = 0 }
+                """.formatted(roles)));
+        try {
+            Cluster cluster = Cluster.get(kit.system());
+            cluster.manager().tell(Join.create(cluster.selfMember().address()));
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> cluster.state().members().nonEmpty());
+            MemberVersions.refuseRetired(cluster);
+        } finally {
+            kit.shutdownTestKit();
+        }
+    }
+
+    @Test
+    void refusesAMemberOf010() {
+        assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches"))
+                .hasMessageContainingAll("at 127.0.0.1 runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+    }
+
+    @Test
+    void acceptsAMemberOf020() {
+        assertThatCode(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion4"))
+                .doesNotThrowAnyException();
+    }
+}
