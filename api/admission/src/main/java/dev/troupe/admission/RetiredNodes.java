@@ -7,6 +7,7 @@ import dev.troupe.api.patch.MergePatch;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.object.StoredObject;
 
 /** Keeps a worker of Troupe 0.1.0 from becoming Ready, because it would ignore much of what this version asks of a node. */
 final class RetiredNodes {
@@ -18,8 +19,8 @@ final class RetiredNodes {
             return;
         }
         // A patch has only the fields that change. That of an upgraded node replaces the stored version.
-        ObjectNode stored = feed.find(key).map(node -> node.tree().deepCopy()).orElseGet(Json::object);
-        if (ClusterVersion.isRetired(NodeView.of(MergePatch.apply(stored, written.deepCopy())))) {
+        ObjectNode stored = feed.find(key).map(StoredObject::tree).orElseGet(Json::object);
+        if (ClusterVersion.isRetired(NodeView.of(MergePatch.apply(stored, written)))) {
             throw NodeRestriction.refused(
                     key,
                     "this node runs Troupe 0.1.0; stop it, and install the cluster's version. "

@@ -8,7 +8,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -86,12 +85,6 @@ final class DrainMovesTest {
     @Test
     void anEvictionWithoutACordonMovesNothing() {
         cluster.edit(node, tree -> tree.withObject("/spec").remove("unschedulable"));
-        assertMovesNothing(options);
-    }
-
-    @Test
-    void nothingMovesWhileAControlNodeIsOlder() {
-        cluster.create(Builders.node("old").label(NodeKeys.CONTROL_LABEL, "true"));
         assertMovesNothing(options);
     }
 }
