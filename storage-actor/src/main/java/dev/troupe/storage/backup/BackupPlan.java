@@ -71,15 +71,17 @@ record BackupPlan(
     }
 
     Optional<Write> next() {
-        return copies.stream()
-                .filter(copy -> isOwn(copy) && hasEnded(copy))
-                .<Write>map(Write.Delete::new)
-                .findFirst()
-                .or(() -> orders(copies, Purpose.SNAPSHOT).stream()
-                        .filter(this::isSpent)
-                        .findFirst()
-                        .map(BackupPlan::discard))
-                .or(() -> subject == null ? discardAll() : next(subject));
+        for (VolumeCopy copy : copies) {
+            if (isOwn(copy) && hasEnded(copy)) {
+                return Optional.of(new Write.Delete(copy));
+            }
+        }
+        for (VolumeCopy probe : orders(copies, Purpose.SNAPSHOT)) {
+            if (isSpent(probe)) {
+                return Optional.of(discard(probe));
+            }
+        }
+        return subject == null ? discardAll() : next(subject);
     }
 
     /** The order that is in force. */
@@ -97,56 +99,63 @@ record BackupPlan(
     private boolean hasEnded(VolumeCopy copy) {
         if (copy.purpose() == Purpose.FORMER) {
             // Never discard it: it stands for the volume itself.
-            return subject == null
-                    || subject.doubt().isEmpty()
-                    || revision(copy) <= restored
-                    || home(subject)
-                            .filter(home -> home.name().equals(copy.node()))
-                            .isEmpty();
+            if (subject == null || isOutdated(copy, subject)) {
+                return true;
+            }
+            Optional<BackupNode> home = home(subject);
+            return home.isEmpty() || !home.get().name().equals(copy.node());
+        }
+        if (copy.phase() == Phase.DISCARDED) {
+            return true;
         }
         Instant created = ObjectMetaView.of(copy.tree()).creationTimestamp();
-        return copy.phase() == Phase.DISCARDED
-                || (copy.isToBeDiscarded()
-                        && !nodes.containsKey(copy.node())
-                        && now.isAfter(created.plus(KEEP_WITHOUT_NODE)));
+        boolean isNodeGone = !nodes.containsKey(copy.node());
+        return copy.isToBeDiscarded() && isNodeGone && now.isAfter(created.plus(KEEP_WITHOUT_NODE));
     }
 
     /** Whether the search for a backup is no longer needed, or must be repeated. */
     private boolean isSpent(VolumeCopy probe) {
-        return subject == null
-                || subject.doubt().isEmpty()
-                || revision(probe) <= restored
-                || node(probe.node()).filter(BackupNode::canBegin).isEmpty();
+        if (subject == null || isOutdated(probe, subject)) {
+            return true;
+        }
+        BackupNode node = nodes.get(probe.node());
+        return node == null || !node.canBegin();
+    }
+
+    /** Whether the recovery that has created a probe is over, or was one before the cluster's last restoration. */
+    private boolean isOutdated(VolumeCopy probe, BackupSubject bound) {
+        return !bound.isInDoubt() || revision(probe) <= restored;
     }
 
     private Optional<Write> next(BackupSubject bound) {
-        if (!bound.doubt().isEmpty()) {
-            return discardAll().or(new RecoveryPlan(this, bound)::next);
+        if (bound.isInDoubt()) {
+            boolean isStillBackedUp = current().isPresent();
+            return isStillBackedUp ? discardAll() : new RecoveryPlan(this, bound).next();
         }
         if (needsMark(bound)) {
             return Optional.of(mark(bound, name("restore", bound)));
         }
-        // A backup of a part of the unit would become the latest, and match no backup of the rest.
-        if (interval(bound).isEmpty()
-                || group.stream()
-                        .anyMatch(other -> isSuspended(other) && home(other).equals(home(bound)))) {
+        // A backup of a part of the group would become the latest, and match no backup of the rest.
+        boolean isGroupSuspended = group.stream()
+                .anyMatch(other -> isSuspended(other) && home(other).equals(home(bound)));
+        if (interval(bound).isEmpty() || isGroupSuspended) {
             return discardAll();
         }
         if (group.stream().anyMatch(other -> other.local().isClosed())) {
             return Optional.empty();
         }
         List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
-        return CopyUnit.of(
-                        bound.local(),
-                        claims,
-                        nodeObjects,
-                        claim -> member(claim.volumeName())
-                                .filter(other ->
-                                        VolumeContent.of(other.volume().view()).equals(VolumeContent.CREATED))
-                                .flatMap(this::interval))
+        return CopyUnit.of(bound.local(), claims, nodeObjects, this::intervalOnceCreated)
                 .flatMap(unit -> follow(bound, unit));
     }
 
+    private Optional<Duration> intervalOnceCreated(LocalClaim claim) {
+        BackupSubject member = member(claim.volumeName()).orElseThrow();
+        boolean isCreated = VolumeContent.of(member.volume().view()).equals(VolumeContent.CREATED);
+        return isCreated ? interval(member) : Optional.empty();
+    }
+
+    /** Whether the volume's backups were requested before the cluster was restored, so that it must be marked as in doubt. */
     boolean needsMark(BackupSubject of) {
         return orders(of.copies(), Purpose.BACKUP).stream().anyMatch(order -> revision(order) <= restored);
     }
@@ -158,7 +167,7 @@ record BackupPlan(
     }
 
     private boolean isSuspended(BackupSubject of) {
-        return !of.doubt().isEmpty() || needsMark(of) || of.isBeingRestored();
+        return of.isInDoubt() || needsMark(of) || of.isBeingRestored();
     }
 
     /** Empty if the volume is to have no order. */
@@ -167,12 +176,19 @@ record BackupPlan(
             return Optional.empty();
         }
         VolumePolicy policy = of.local().policy();
-        return of.isPolicyKnown()
-                ? policy.backup()
-                : of.order(Purpose.BACKUP)
-                        .map(VolumeCopy::interval)
-                        .or(policy.inherited()::backup)
-                        .or(() -> Optional.of(FALLBACK_INTERVAL).filter(_ -> policy.asksFor(VolumePolicy.BACKUP)));
+        if (of.isPolicyKnown()) {
+            return policy.backup();
+        }
+        // A malformed annotation or a missing class must not end the backups.
+        Optional<VolumeCopy> existing = of.order(Purpose.BACKUP);
+        if (existing.isPresent()) {
+            return Optional.of(existing.get().interval());
+        }
+        Optional<Duration> ofClass = policy.inherited().backup();
+        if (ofClass.isPresent()) {
+            return ofClass;
+        }
+        return policy.asksFor(VolumePolicy.BACKUP) ? Optional.of(FALLBACK_INTERVAL) : Optional.empty();
     }
 
     private Optional<Write> follow(BackupSubject bound, CopyUnit unit) {
@@ -205,15 +221,19 @@ record BackupPlan(
 
     /** A new order copies the volume at once. So orders stay where they are, unless the volume moves to a node with a target. */
     private Optional<BackupNode> archiveFor(BackupNode home, CopyUnit unit) {
-        return unit.volumes().stream()
-                .flatMap(volume -> member(volume).flatMap(other -> other.order(Purpose.BACKUP)).stream())
-                .filter(order -> order.sourceNode().equals(home.name()) || !home.canBegin())
-                .flatMap(order -> node(order.node()).stream())
-                .filter(node -> node.canGoOn(now))
-                .findFirst()
-                .or(() -> home.canBegin()
-                        ? Optional.of(home)
-                        : anyArchive(unit.volumes().getFirst()));
+        for (String volume : unit.volumes()) {
+            VolumeCopy existing =
+                    member(volume).orElseThrow().order(Purpose.BACKUP).orElse(null);
+            if (existing == null) {
+                continue;
+            }
+            boolean hasMovedToTarget = !existing.sourceNode().equals(home.name()) && home.canBegin();
+            BackupNode node = nodes.get(existing.node());
+            if (!hasMovedToTarget && node != null && node.canGoOn(now)) {
+                return Optional.of(node);
+            }
+        }
+        return home.canBegin() ? Optional.of(home) : anyArchive(unit.volumes().getFirst());
     }
 
     /** The volumes of workers are spread over the control nodes. */

@@ -23,7 +23,13 @@ record BackupSubject(
         return local.volume();
     }
 
-    String doubt() {
+    /** Whether the cluster was restored, and it is not settled yet whether this volume has survived. */
+    boolean isInDoubt() {
+        return !recoveryName().isEmpty();
+    }
+
+    /** The name of the VolumeOperation that would bring the volume back; empty unless the volume is in doubt. */
+    String recoveryName() {
         return volume().metadata().annotation(VolumeHome.IN_DOUBT);
     }
 
@@ -32,9 +38,10 @@ record BackupSubject(
         return BackupPlan.orders(copies, purpose).stream().findFirst();
     }
 
+    /** The Restore or Promote that is under way, or that the recovery has requested. */
     Optional<VolumeOperation> replacement() {
         return replacements.stream()
-                .filter(each -> !each.isFinished() || each.object().key().name().equals(doubt()))
+                .filter(each -> !each.isFinished() || each.object().key().name().equals(recoveryName()))
                 .findFirst();
     }
 

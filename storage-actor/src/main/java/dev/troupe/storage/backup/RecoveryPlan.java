@@ -12,112 +12,188 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.storage.backup.BackupPlan.Write;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Finds out whether a volume of a restored cluster is lost, and orders its newest copy. The restored statuses may have any age,
- * so only later reports count. The lost volumes of a pod all decide from the same reports.
+ * Decides the next write for a volume that is in doubt, because its cluster was restored from a backup.
+ *
+ * <ol>
+ *   <li>A probe, which is a VolumeCopy of the purpose Former, asks the volume's node whether it still has the content.
+ *   <li>If the content is lost, the standby copies must report their age again, because the restored statuses may be outdated.
+ *   <li>If a standby copy is ready, a second probe, of the purpose Snapshot, finds the time of the latest backup.
+ *   <li>A VolumeOperation promotes the standby copy, or restores the backup if that is newer.
+ * </ol>
+ *
+ * <p>The lost volumes of a pod all decide from the same reports, so they make the same choice.
+ *
+ * @param subject the volume that is in doubt
  */
 record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
     private static final String FENCE = ". If that machine is lost, delete its Node";
 
+    /** What is known of a volume's content on its own node. */
+    private enum Content {
+        PRESENT,
+        /** The node has said so, is out of service, or is no longer in the cluster. */
+        LOST,
+        UNREPORTED
+    }
+
+    /** Returns the next write; empty while a ready node has yet to answer its probe. */
     Optional<Write> next() {
-        if (subject.replacement().isPresent() || content(subject) == Phase.READY) {
-            return Optional.of(BackupPlan.mark(subject, null));
+        if (subject.replacement().isPresent()) {
+            return Optional.of(endDoubt());
         }
-        if (content(subject) != Phase.LOST) {
-            BackupNode home = plan.home(subject).orElseThrow();
-            if (subject.order(Purpose.FORMER).isEmpty()) {
-                return Optional.of(BackupPlan.create(plan.draft("probe", Purpose.FORMER, home, subject)));
+        return switch (content(subject)) {
+            case PRESENT -> Optional.of(endDoubt());
+            case UNREPORTED -> askOwnNode();
+            case LOST -> Optional.of(recover());
+        };
+    }
+
+    private Content content(BackupSubject volume) {
+        Phase answer = volume.order(Purpose.FORMER).map(VolumeCopy::phase).orElse(Phase.PENDING);
+        if (answer == Phase.READY) {
+            return Content.PRESENT;
+        }
+        if (answer == Phase.LOST || !isHomeInService(volume)) {
+            return Content.LOST;
+        }
+        return Content.UNREPORTED;
+    }
+
+    private boolean isHomeInService(BackupSubject volume) {
+        Optional<BackupNode> home = plan.home(volume);
+        return home.isPresent() && !home.get().isFenced();
+    }
+
+    private Write endDoubt() {
+        return BackupPlan.mark(subject, null);
+    }
+
+    private Optional<Write> askOwnNode() {
+        BackupNode home = plan.home(subject).orElseThrow();
+        if (subject.order(Purpose.FORMER).isEmpty()) {
+            return Optional.of(BackupPlan.create(plan.draft("probe", Purpose.FORMER, home, subject)));
+        }
+        if (!home.isReady()) {
+            return Optional.of(new Write.Wait("the node " + home.name() + " may still have the volume" + FENCE));
+        }
+        return Optional.empty();
+    }
+
+    /** If the recovery of another volume of the same pods has begun, this volume follows its choice. */
+    private Write recover() {
+        for (BackupSubject other : plan.group()) {
+            Optional<VolumeOperation> begun = other.replacement();
+            if (begun.isPresent()) {
+                return request(begun.get().type(), begun.get().spec("nodeName"));
             }
-            return home.isReady()
-                    ? Optional.empty()
-                    : Optional.of(new Write.Wait("the node " + home.name() + " may still have the volume" + FENCE));
         }
-        return Optional.of(plan.group().stream()
-                .flatMap(other -> other.replacement().stream())
-                .findFirst()
-                .map(begun -> order(begun.type(), begun.spec("nodeName")))
-                .orElseGet(this::choose));
-    }
 
-    /** Whether the volume's own node has it. */
-    private Phase content(BackupSubject of) {
-        Phase answer = of.order(Purpose.FORMER).map(VolumeCopy::phase).orElse(Phase.PENDING);
-        return answer != Phase.READY && plan.home(of).map(BackupNode::isFenced).orElse(true) ? Phase.LOST : answer;
-    }
-
-    private Write choose() {
-        List<BackupSubject> lost = plan.group().stream()
-                .filter(other -> (!other.doubt().isEmpty() || plan.needsMark(other)) && content(other) != Phase.READY)
-                .toList();
-        if (lost.stream().anyMatch(other -> content(other) != Phase.LOST)) {
-            return await("it is not known yet whether the other volumes of its pods are lost");
+        List<BackupSubject> lost = new ArrayList<>();
+        for (BackupSubject other : plan.group()) {
+            boolean mayBeLost = other.isInDoubt() || plan.needsMark(other);
+            if (mayBeLost && content(other) == Content.UNREPORTED) {
+                return await("it is not known yet whether the other volumes of its pods are lost");
+            }
+            if (mayBeLost && content(other) == Content.LOST) {
+                lost.add(other);
+            }
         }
-        if (plan.home(subject).filter(home -> !home.isFenced()).isPresent()
-                && plan.group().stream()
-                        .filter(other ->
-                                !lost.contains(other) && plan.home(other).equals(plan.home(subject)))
-                        .anyMatch(other -> other.local().policy().backup().isPresent())) {
+        if (hasSurvivorWithBackups(lost)) {
             return await("its node still has another volume of its pods, which would not match a copy of this one");
         }
-        for (VolumeCopy copy : lost.stream().flatMap(this::standbys).toList()) {
-            // A node reports the true age of its copy before it reports that the source is gone.
-            if (copy.message().isEmpty()
-                    || plan.node(copy.node()).filter(BackupNode::isReady).isEmpty()) {
-                return await("the node " + copy.node() + " has not reported its standby copy yet" + FENCE);
+        return chooseCopy(lost);
+    }
+
+    /** Whether the subject's node still has a volume of the same pods that is backed up together with the lost ones. */
+    private boolean hasSurvivorWithBackups(List<BackupSubject> lost) {
+        if (!isHomeInService(subject)) {
+            return false;
+        }
+        for (BackupSubject other : plan.group()) {
+            boolean isOnSameNode = plan.home(other).equals(plan.home(subject));
+            boolean hasBackups = other.local().policy().backup().isPresent();
+            if (isOnSameNode && hasBackups && !lost.contains(other)) {
+                return true;
             }
-            if (Long.parseLong(ObjectMetaView.of(copy.tree()).resourceVersion()) <= plan.restored()) {
-                return new Write.ClearMessage(copy);
+        }
+        return false;
+    }
+
+    private Write chooseCopy(List<BackupSubject> lost) {
+        List<VolumeCopy> standbys =
+                lost.stream().flatMap(volume -> standbys(volume).stream()).toList();
+        for (VolumeCopy standby : standbys) {
+            // A node reports the age of its copy before it reports, in the message, that the source is gone.
+            boolean hasReported = !standby.message().isEmpty();
+            boolean isNodeReady = plan.node(standby.node()).orElseThrow().isReady();
+            if (!hasReported || !isNodeReady) {
+                return await("the node " + standby.node() + " has not reported its standby copy yet" + FENCE);
+            }
+            long revision = Long.parseLong(ObjectMetaView.of(standby.tree()).resourceVersion());
+            boolean isReportOutdated = revision <= plan.restored();
+            if (isReportOutdated) {
+                return new Write.ClearMessage(standby);
             }
         }
-        if (lost.stream().flatMap(this::standbys).noneMatch(copy -> copy.phase() == Phase.READY)) {
-            return order(Type.RESTORE, "");
+        if (standbys.stream().noneMatch(standby -> standby.phase() == Phase.READY)) {
+            return request(Type.RESTORE, "");
         }
-        return findBackups(lost).orElseGet(() -> newest(lost));
+
+        boolean hasBackupTarget = plan.nodes().values().stream().anyMatch(BackupNode::hasArchive);
+        if (hasBackupTarget) {
+            if (subject.order(Purpose.SNAPSHOT).isEmpty()) {
+                return askForLatestBackup();
+            }
+            for (BackupSubject volume : lost) {
+                Optional<VolumeCopy> probe = volume.order(Purpose.SNAPSHOT);
+                if (probe.isEmpty() || !isAnswered(probe.get())) {
+                    return awaitBackupTime(probe.map(VolumeCopy::message).orElse(""));
+                }
+            }
+        }
+        return requestNewest(lost);
     }
 
-    /** Empty when the time of each latest backup is known, or the cluster has no backups. */
-    private Optional<Write> findBackups(List<BackupSubject> lost) {
-        if (plan.nodes().values().stream().noneMatch(BackupNode::hasArchive)) {
-            return Optional.empty();
+    private Write askForLatestBackup() {
+        Optional<BackupNode> node = plan.anyArchive(subject.local().volumeName());
+        if (node.isEmpty()) {
+            return await("no control node with a backup target is ready");
         }
-        if (subject.order(Purpose.SNAPSHOT).isEmpty()) {
-            return Optional.of(plan.anyArchive(subject.local().volumeName())
-                    .map(node -> {
-                        ObjectNode probe = plan.draft("probe", Purpose.SNAPSHOT, node, subject);
-                        Json.child(probe, "spec").putObject("source").put("backup", "latest");
-                        return BackupPlan.create(probe);
-                    })
-                    .orElseGet(() -> await("no control node with a backup target is ready")));
-        }
-        return lost.stream()
-                .map(other -> other.order(Purpose.SNAPSHOT))
-                .filter(probe -> probe.filter(copy -> copy.phase() == Phase.READY || copy.phase() == Phase.LOST)
-                        .isEmpty())
-                .map(probe -> probe.map(VolumeCopy::message).orElse(""))
-                .findFirst()
-                .map(cause -> await(
-                        "the time of the latest backup is not known yet" + (cause.isEmpty() ? "" : ": " + cause)));
+        ObjectNode probe = plan.draft("probe", Purpose.SNAPSHOT, node.get(), subject);
+        Json.child(probe, "spec").putObject("source").put("backup", "latest");
+        return BackupPlan.create(probe);
     }
 
-    private Write newest(List<BackupSubject> lost) {
-        List<Optional<String>> nodes =
-                lost.stream().map(this::newerStandby).distinct().toList();
-        if (nodes.size() > 1) {
-            return await(
-                    "a standby copy is newer than the backup, but no node has such copies of all volumes of its pods");
-        }
-        return nodes.getFirst().map(node -> order(Type.PROMOTE, node)).orElseGet(() -> order(Type.RESTORE, ""));
+    private static boolean isAnswered(VolumeCopy probe) {
+        return probe.phase() == Phase.READY || probe.phase() == Phase.LOST;
     }
 
-    /** The node of the newest standby copy, unless the backup is newer. */
-    private Optional<String> newerStandby(BackupSubject of) {
-        Instant backup = of.order(Purpose.SNAPSHOT).map(RecoveryPlan::time).orElse(Instant.MIN);
-        return standbys(of)
+    private static Write awaitBackupTime(String cause) {
+        return await("the time of the latest backup is not known yet" + (cause.isEmpty() ? "" : ": " + cause));
+    }
+
+    /** The lost volumes must agree: either all are restored, or all are promoted on one node. */
+    private Write requestNewest(List<BackupSubject> lost) {
+        Optional<String> node = nodeOfNewerStandby(lost.getFirst());
+        for (BackupSubject other : lost) {
+            if (!nodeOfNewerStandby(other).equals(node)) {
+                return await(
+                        "a standby copy is newer than the backup, but no node has such copies of all volumes of its pods");
+            }
+        }
+        return node.isPresent() ? request(Type.PROMOTE, node.get()) : request(Type.RESTORE, "");
+    }
+
+    /** The node of the newest ready standby copy; empty if there is none, or if the latest backup is newer. */
+    private Optional<String> nodeOfNewerStandby(BackupSubject volume) {
+        Instant backup = volume.order(Purpose.SNAPSHOT).map(RecoveryPlan::time).orElse(Instant.MIN);
+        return standbys(volume).stream()
                 .filter(copy -> copy.phase() == Phase.READY && !time(copy).isBefore(backup))
                 .max(Comparator.comparing(RecoveryPlan::time))
                 .map(VolumeCopy::node);
@@ -127,17 +203,24 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
         return copy.contentTime().orElse(Instant.MIN);
     }
 
-    private Stream<VolumeCopy> standbys(BackupSubject of) {
-        return of.copies().stream()
-                .filter(copy -> copy.purpose() == Purpose.STANDBY && copy.follows() && copy.phase() != Phase.INSTALLED)
-                .filter(copy ->
-                        plan.node(copy.node()).filter(node -> !node.isFenced()).isPresent())
-                .filter(copy -> !plan.node(copy.node()).equals(plan.home(of)));
+    /** The standby copies of a volume on other nodes that are in service. */
+    private List<VolumeCopy> standbys(BackupSubject volume) {
+        List<VolumeCopy> standbys = new ArrayList<>();
+        for (VolumeCopy copy : volume.copies()) {
+            boolean isStandby = copy.purpose() == Purpose.STANDBY && copy.follows() && copy.phase() != Phase.INSTALLED;
+            Optional<BackupNode> node = plan.node(copy.node());
+            boolean isInService = node.isPresent() && !node.get().isFenced();
+            if (isStandby && isInService && !node.equals(plan.home(volume))) {
+                standbys.add(copy);
+            }
+        }
+        return standbys;
     }
 
-    private Write order(Type type, String node) {
+    /** Creates the VolumeOperation. If the name of the node is empty, the operation chooses one. */
+    private Write request(Type type, String node) {
         ResourceKey claim = subject.local().claim().key();
-        ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, claim.namespace(), subject.doubt());
+        ResourceKey key = new ResourceKey(Resources.VOLUME_OPERATIONS, claim.namespace(), subject.recoveryName());
         ObjectNode operation = VolumeOperation.draft(key, type, claim.name());
         if (!node.isEmpty()) {
             Json.child(operation, "spec").put("nodeName", node);
