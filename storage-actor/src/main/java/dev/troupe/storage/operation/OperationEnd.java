@@ -34,13 +34,7 @@ final class OperationEnd {
     static NextStep next(Facts facts, VolumeOperation operation) {
         OperationCopies copies = new OperationCopies(facts, operation);
         if (Facts.isHeld(operation)) {
-            boolean isOverdue = new OperationReports(facts, operation).hasLasted(OperationRun.TIMEOUT);
-            return operation.volumes().stream()
-                    .flatMap(volume -> release(copies, volume).stream())
-                    .findFirst()
-                    .or(() -> leftover(facts, operation))
-                    .or(() -> recordReplacement(copies).filter(_ -> !isOverdue))
-                    .orElseGet(() -> NextStep.finalizer(operation.object(), Facts.FINALIZER, false));
+            return tidyUp(copies);
         }
         if (operation.object().header().terminating()) {
             return NextStep.NOTHING;
@@ -57,6 +51,28 @@ final class OperationEnd {
                 .deleteMisplaced()
                 .or(() -> recordReplacement(copies))
                 .orElse(new NextStep.Wait(left));
+    }
+
+    /** Opens the volumes, ends the copies, records what was replaced, and only then removes the operation's finalizer. */
+    private static NextStep tidyUp(OperationCopies copies) {
+        Facts facts = copies.facts();
+        VolumeOperation operation = copies.operation();
+        for (String volume : operation.volumes()) {
+            Optional<NextStep> release = release(copies, volume);
+            if (release.isPresent()) {
+                return release.get();
+            }
+        }
+        Optional<NextStep> leftover = leftover(facts, operation);
+        if (leftover.isPresent()) {
+            return leftover.get();
+        }
+        Optional<NextStep> record = recordReplacement(copies);
+        boolean isOverdue = new OperationReports(facts, operation).hasLasted(OperationRun.TIMEOUT);
+        if (record.isPresent() && !isOverdue) {
+            return record.get();
+        }
+        return NextStep.finalizer(operation.object(), Facts.FINALIZER, false);
     }
 
     private static Optional<NextStep> release(OperationCopies copies, String name) {
@@ -106,8 +122,10 @@ final class OperationEnd {
                 .flatMap(volume -> feed.find(copies.undoSnapshot(volume)).stream())
                 .flatMap(snapshot -> ReadySnapshot.of(snapshot.view()).stream())
                 .map(ReadySnapshot::time)
-                .max(Comparator.naturalOrder())
-                .or(() -> Optional.of(operation.phaseTime()).filter(_ -> isFresh));
+                .max(Comparator.naturalOrder());
+        if (time.isEmpty() && isFresh) {
+            time = Optional.of(operation.phaseTime());
+        }
         for (String volume : operation.volumes()) {
             LocalClaim claim = LocalClaim.ofVolume(feed, volume).orElse(null);
             if (claim == null || time.isEmpty() || content(copies, claim).isEmpty()) {

@@ -38,13 +38,15 @@ final class OperationFailures {
 
     /** Waiting would not bring the content back, and would hold up the operation that can. */
     private Optional<String> sourceFailure() {
-        return copies.failing()
-                .filter(copy -> isMove
-                        ? copies.formerPhase(copy.volume()) == VolumeCopy.Phase.LOST
-                        : operation.type() == Type.REVERT && copies.isSnapshotGone(copy.volume()))
-                .findFirst()
-                .map(copy -> "the node " + copy.sourceNode() + " no longer has the " + (isMove ? "volume" : "snapshot")
-                        + " of " + copy.claim());
+        for (VolumeCopy copy : copies.failing().toList()) {
+            if (isMove && copies.formerPhase(copy.volume()) == VolumeCopy.Phase.LOST) {
+                return Optional.of("the node " + copy.sourceNode() + " no longer has the volume of " + copy.claim());
+            }
+            if (operation.type() == Type.REVERT && copies.isSnapshotGone(copy.volume())) {
+                return Optional.of("the node " + copy.sourceNode() + " no longer has the snapshot of " + copy.claim());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> cancellation() {
@@ -52,15 +54,17 @@ final class OperationFailures {
                 || claims.stream().anyMatch(claim -> claim.claim().header().terminating())) {
             return Optional.of("the claim was deleted");
         }
-        if (claims.stream()
-                .anyMatch(claim ->
-                        !facts.isFenced(source) && !facts.home(claim.volume()).equals(source))) {
+        boolean hasLeftSource =
+                claims.stream().anyMatch(claim -> !facts.home(claim.volume()).equals(source));
+        if (hasLeftSource && !facts.isFenced(source)) {
             return Optional.of("the volume is no longer on " + source);
         }
         // An install of other content cannot be taken back, so it is completed.
         boolean mayCancel = isMove || operation.phase() != Phase.SWITCHING;
-        return Optional.of("the operation was cancelled")
-                .filter(_ -> mayCancel && operation.object().header().terminating());
+        if (mayCancel && operation.object().header().terminating()) {
+            return Optional.of("the operation was cancelled");
+        }
+        return Optional.empty();
     }
 
     private Optional<String> nodeFailure() {
@@ -68,12 +72,16 @@ final class OperationFailures {
                 operation.phase() != Phase.COPYING || claims.stream().anyMatch(LocalClaim::isClosed);
         // The node may only be restarting, and can then complete what it has begun.
         boolean mayWait = operation.keepsClosed() && source.equals(target);
-        if (facts.isFenced(target) || (arePodsAffected && !mayWait && !facts.isReady(target))) {
+        boolean needsTargetNow = arePodsAffected && !mayWait;
+        if (facts.isFenced(target) || (needsTargetNow && !facts.isReady(target))) {
             return Optional.of("the node " + target + " is not ready");
         }
         if (isMove) {
-            return Optional.of("the node " + source + " is out of service")
-                    .filter(_ -> facts.isFenced(source) && !copies.allAre(VolumeCopy.Phase.INSTALLED));
+            boolean needsSource = !copies.allAre(VolumeCopy.Phase.INSTALLED);
+            if (needsSource && facts.isFenced(source)) {
+                return Optional.of("the node " + source + " is out of service");
+            }
+            return Optional.empty();
         }
         String from = operation.status("copyNodeName");
         if (!from.isEmpty() && operation.phase() == Phase.COPYING && facts.isFenced(from)) {
@@ -87,15 +95,19 @@ final class OperationFailures {
                     "the node " + source + " does not answer, and may still use the volume. If its machine is"
                             + " off, give it the taint node.kubernetes.io/out-of-service, or delete the Node");
         }
-        return Optional.of("the node " + source + " works and has the volume")
-                .filter(_ -> !source.equals(target)
-                        && copies.formerPhase(operation.volumes().getFirst()) == VolumeCopy.Phase.READY);
+        boolean leavesSource = !source.equals(target);
+        if (leavesSource && copies.formerPhase(operation.volumes().getFirst()) == VolumeCopy.Phase.READY) {
+            return Optional.of("the node " + source + " works and has the volume");
+        }
+        return Optional.empty();
     }
 
     private Optional<String> copyFailure() {
         List<VolumeCopy> incoming = copies.incoming();
-        if (incoming.size() < claims.size()
-                && (copies.usesStandby() || (operation.phase() != Phase.COPYING && operation.type() != Type.PROMOTE))) {
+        // A promotion without a standby copy creates its VolumeCopies only while it switches.
+        boolean hasCreatedCopies = operation.phase() != Phase.COPYING && operation.type() != Type.PROMOTE;
+        boolean expectsCopies = copies.usesStandby() || hasCreatedCopies;
+        if (expectsCopies && incoming.size() < claims.size()) {
             return Optional.of("its VolumeCopy was deleted");
         }
         if (operation.phase() == Phase.COPYING

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -62,11 +61,11 @@ final class OperationRun {
         return switch (operation.phase()) {
             case COPYING -> failure().orElseGet(this::copying);
             case STOPPING -> failure().orElseGet(this::stopping);
-            case SWITCHING ->
-                claims.stream().anyMatch(this::hasSwitched)
-                        ? switchOver()
-                        : failure().orElseGet(this::switching);
-            case STARTING -> starting();
+            case SWITCHING -> {
+                boolean canOnlyGoForward = claims.stream().anyMatch(this::hasSwitched);
+                yield canOnlyGoForward ? switchOver() : failure().orElseGet(this::switching);
+            }
+            case STARTING -> new MoveEnd(facts, operation, claims, pods, reports).next();
             case PENDING, SUCCEEDED, FAILED ->
                 throw new IllegalStateException("an operation does not run while it is " + operation.phase());
         };
@@ -92,24 +91,43 @@ final class OperationRun {
             }
             if (operation.type() != Type.PROMOTE
                     && copies.incoming(claim.volumeName()).isEmpty()) {
-                boolean replaces = operation.type() == Type.REVERT
-                        || (!isMove
-                                && source.equals(target)
-                                && copies.formerPhase(claim.volumeName()) == VolumeCopy.Phase.READY);
-                return copies.createIncoming(claim, replaces ? Purpose.REVERT : Purpose.MOVE);
+                return copies.createIncoming(claim, replacesInPlace(claim) ? Purpose.REVERT : Purpose.MOVE);
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.READY) || !facts.isReady(target)) {
             return reports.progress(
                     facts.isReady(target) ? "copying to " + target : "waiting for " + target, copies.incoming());
         }
+        return beginToStop();
+    }
+
+    /** Whether the target has content of the volume, which a snapshot must save before it is replaced. */
+    private boolean replacesInPlace(LocalClaim claim) {
+        if (operation.type() == Type.REVERT) {
+            return true;
+        }
+        boolean staysOnItsNode = !isMove && source.equals(target);
+        return staysOnItsNode && copies.formerPhase(claim.volumeName()) == VolumeCopy.Phase.READY;
+    }
+
+    private NextStep beginToStop() {
+        Optional<NextStep> unsuitableTarget = checkTarget();
+        if (unsuitableTarget.isPresent()) {
+            return unsuitableTarget.get();
+        }
+        Optional<StoredObject> irreplaceable = pods.irreplaceable();
+        if (irreplaceable.isPresent()) {
+            return awaitDeletion(irreplaceable.get());
+        }
+        // A drain evicts the pods itself, so its volumes stay open until then.
+        Optional<NextStep> preparation = operation.isDrain() ? pods.hold() : close();
+        if (preparation.isPresent()) {
+            return preparation.get();
+        }
         NextStep.Report stopping =
                 reports.enter(Phase.STOPPING, operation.isDrain() ? "ready for the eviction" : "stopping the pods");
         stopping.status().put("hadPods", !pods.all().isEmpty());
-        return checkTarget()
-                .or(() -> pods.irreplaceable().map(this::awaitDeletion))
-                .or(() -> operation.isDrain() ? pods.hold() : close())
-                .orElse(stopping);
+        return stopping;
     }
 
     private Optional<NextStep> askSourceAfterFailure() {
@@ -121,12 +139,16 @@ final class OperationRun {
     }
 
     private Optional<NextStep> askSource() {
-        return claims.stream()
-                .filter(claim -> !copies.isSourceKnown(claim.volumeName()))
-                .findFirst()
-                .map(claim -> copies.former(claim.volumeName()).isEmpty()
-                        ? copies.createFormer(claim)
-                        : reports.await("asking " + source + " whether it has the volume"));
+        for (LocalClaim claim : claims) {
+            if (copies.isSourceKnown(claim.volumeName())) {
+                continue;
+            }
+            if (copies.former(claim.volumeName()).isEmpty()) {
+                return Optional.of(copies.createFormer(claim));
+            }
+            return Optional.of(reports.await("asking " + source + " whether it has the volume"));
+        }
+        return Optional.empty();
     }
 
     /** First leaves out the other volumes that still have content, unless somebody wants them restored. */
@@ -141,14 +163,17 @@ final class OperationRun {
         if (copies.fetched().isEmpty() && others.size() < claims.size() - 1) {
             return Optional.of(new NextStep.Report(operation, Json.object().set("otherVolumeNames", others)));
         }
-        return claims.stream()
-                .filter(claim -> copies.fetched(claim.volumeName()).isEmpty())
-                .findFirst()
-                .map(copies::createFetched)
-                .or(() -> copies.fetched().stream()
-                        .filter(copy -> copy.phase() != VolumeCopy.Phase.READY)
-                        .findFirst()
-                        .map(copy -> reports.progress("fetching the backup on " + copy.node(), copies.fetched())));
+        for (LocalClaim claim : claims) {
+            if (copies.fetched(claim.volumeName()).isEmpty()) {
+                return Optional.of(copies.createFetched(claim));
+            }
+        }
+        for (VolumeCopy copy : copies.fetched()) {
+            if (copy.phase() != VolumeCopy.Phase.READY) {
+                return Optional.of(reports.progress("fetching the backup on " + copy.node(), copies.fetched()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The cluster may have changed while the volumes were copied. */
@@ -180,10 +205,13 @@ final class OperationRun {
                     .orElseGet(() -> reports.await("waiting for the eviction of "
                             + users.getFirst().key().name()));
         }
-        Optional<NextStep> step =
-                close().or(pods::stop).or(() -> pods.irreplaceable().map(this::awaitDeletion));
-        if (step.isPresent()) {
-            return step.get();
+        Optional<NextStep> closeOrStop = close().or(pods::stop);
+        if (closeOrStop.isPresent()) {
+            return closeOrStop.get();
+        }
+        Optional<StoredObject> irreplaceable = pods.irreplaceable();
+        if (irreplaceable.isPresent()) {
+            return awaitDeletion(irreplaceable.get());
         }
         if (!users.isEmpty()) {
             StoredObject pod = users.getFirst();
@@ -250,10 +278,11 @@ final class OperationRun {
             Optional<VolumeCopy> failing = copies.incoming().stream()
                     .filter(copy -> !copy.message().isEmpty())
                     .findFirst();
-            return failing.isPresent() && reports.hasLasted(TIMEOUT)
-                    ? reports.fail("the node " + target + " cannot install the volume" + cause(failing.get()))
-                    : pods.stop()
-                            .orElseGet(() -> reports.progress("installing the volume on " + target, copies.incoming()));
+            if (failing.isPresent() && reports.hasLasted(TIMEOUT)) {
+                return reports.fail("the node " + target + " cannot install the volume" + cause(failing.get()));
+            }
+            return pods.stop()
+                    .orElseGet(() -> reports.progress("installing the volume on " + target, copies.incoming()));
         }
         if (source.equals(target)) {
             return reports.succeed(first());
@@ -290,67 +319,6 @@ final class OperationRun {
         return isMove
                 ? reports.enter(Phase.STARTING, "waiting for a pod to start on " + target)
                 : reports.succeed(first());
-    }
-
-    private NextStep starting() {
-        String kept = ". The node " + source + " keeps its old copy";
-        if (facts.isFenced(target)) {
-            return reports.fail("the node " + target + " is out of service" + kept);
-        }
-        if (operation.object().header().terminating()
-                || claims.size() < operation.volumes().size()) {
-            return reports.enter(Phase.SUCCEEDED, "the volume has moved to " + target + kept);
-        }
-        // No pod can start, and the move that would mend that waits for this one.
-        for (LocalClaim other : facts.group(first())) {
-            String home = facts.home(other.volume());
-            if (!home.equals(target)) {
-                return reports.fail("the volume has moved to " + target + ", but its pods also need the claim "
-                        + other.claim().key().name() + " on " + home + ". Move that one too" + kept);
-            }
-        }
-        boolean hadPods = operation.object().view().at("/status/hadPods").asBoolean();
-        boolean isProven = pods.all().isEmpty()
-                ? !hadPods || reports.hasLasted(OperationPods.SETTLING)
-                : pods.all().stream()
-                        .anyMatch(pod -> pod.header().nodeName().equals(target) && OperationPods.isRunning(pod));
-        if (!isProven && !pods.isAnyScheduled() && reports.hasLasted(OperationPods.SETTLING)) {
-            return moveBack();
-        }
-        if (!isProven || !facts.isReady(target)) {
-            return reports.hasLasted(OperationReports.TIMEOUT)
-                    ? reports.fail("the volume has moved to " + target
-                            + ", but no pod has started there. See the pod's events, or move the volume back" + kept)
-                    : pods.deleteMisplaced().orElse(new NextStep.Wait(OperationReports.RECHECK));
-        }
-        return operation.volumes().stream()
-                .flatMap(volume -> copies.former(volume).stream())
-                .filter(former -> !view(former).isToBeDiscarded())
-                .findFirst()
-                .map(NextStep::discard)
-                .orElseGet(
-                        () -> reports.enter(Phase.SUCCEEDED, "the volume has moved from " + source + " to " + target));
-    }
-
-    /** A pod may have written on the target unseen, so the way back is a whole move. It waits until the source is usable. */
-    private NextStep moveBack() {
-        String why = "the volume has moved to " + target + ", but its pods cannot be scheduled there";
-        if (operation.isReturn()) {
-            return reports.fail(why + ". See their events");
-        }
-        String name = VolumeOperation.name("return", operation.object().header().uid());
-        ResourceKey key =
-                new ResourceKey(Resources.VOLUME_OPERATIONS, operation.claim().namespace(), name);
-        if (facts.feed().find(key).isPresent()) {
-            return reports.fail(why + ". The operation " + name + " moves it back when " + source + " can run them");
-        }
-        ObjectNode back =
-                VolumeOperation.draft(key, Type.MOVE, operation.claim().name());
-        Json.child(back, "metadata").putObject("annotations").put(VolumeOperation.RETURN_FROM, target);
-        Json.child(back, "spec").put("nodeName", source);
-        return reports.hasLasted(OperationReports.TIMEOUT)
-                ? reports.fail(why + ". Move it back")
-                : new NextStep.Create(key, back);
     }
 
     private Optional<NextStep> close() {

@@ -46,15 +46,20 @@ final class Standby {
         if (wasDeleted) {
             return copies.isEmpty() ? NextStep.NOTHING : discard(facts, copies.getFirst());
         }
-        return LocalClaim.ofVolume(facts.feed(), volume)
-                .filter(claim -> !copies.isEmpty() || claim.policy().asksFor(VolumePolicy.STANDBY))
-                .map(claim -> new Standby(facts, claim).next())
-                .or(() -> copies.stream()
-                        .filter(copy -> !copy.unit().isEmpty()) // a volume without a claim leaves its unit
-                        .findFirst()
-                        .map(copy -> change(
-                                facts, copy, Json.object().putNull("unit").putNull("unitSize"))))
-                .orElse(NextStep.NOTHING);
+        LocalClaim claim = LocalClaim.ofVolume(facts.feed(), volume).orElse(null);
+        if (claim == null) {
+            // A volume without a claim keeps its copy, but the other volumes of its group must not wait for it.
+            for (VolumeCopy copy : copies) {
+                if (!copy.unit().isEmpty()) {
+                    return change(facts, copy, Json.object().putNull("unit").putNull("unitSize"));
+                }
+            }
+            return NextStep.NOTHING;
+        }
+        if (copies.isEmpty() && !claim.policy().asksFor(VolumePolicy.STANDBY)) {
+            return NextStep.NOTHING;
+        }
+        return new Standby(facts, claim).next();
     }
 
     private NextStep next() {
@@ -66,21 +71,24 @@ final class Standby {
                         .orElse(NextStep.NOTHING);
             }
         }
-        if (facts.owner(claim).isPresent()
-                || group.stream()
-                        .anyMatch(other -> !other.volume()
-                                .metadata()
-                                .annotation(VolumeHome.IN_DOUBT)
-                                .isEmpty())) {
+        boolean isInDoubt = group.stream()
+                .anyMatch(other -> !other.volume()
+                        .metadata()
+                        .annotation(VolumeHome.IN_DOUBT)
+                        .isEmpty());
+        if (facts.owner(claim).isPresent() || isInDoubt) {
             return new NextStep.Wait(RECHECK);
         }
         if (facts.isFenced(home)) {
             return claim.policy().promotesAutomatically() ? promote() : check();
         }
-        return CopyUnit.of(claim, group, facts.nodes(), this::interval)
-                .map(this::keep)
-                .orElseGet(
-                        () -> copies.isEmpty() || !facts.isReady(home) ? check() : discard(facts, copies.getFirst()));
+        Optional<CopyUnit> wanted = CopyUnit.of(claim, group, facts.nodes(), this::interval);
+        if (wanted.isPresent()) {
+            return keep(wanted.get());
+        }
+        // While the volume's node is away, a copy that is no longer wanted may have the only content.
+        boolean mayDiscard = !copies.isEmpty() && facts.isReady(home);
+        return mayDiscard ? discard(facts, copies.getFirst()) : check();
     }
 
     /** Whether the volume has got other content since the copy was ordered, and no snapshot has the former one. */
@@ -88,29 +96,40 @@ final class Standby {
         if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW)) {
             return true;
         }
-        Instant ordered = ObjectMetaView.of(copy.tree()).creationTimestamp();
+        Instant created = ObjectMetaView.of(copy.tree()).creationTimestamp();
         return VolumeOperation.in(facts.feed(), claim.claim().key().namespace()).stream()
                 .filter(each -> each.volumes().contains(claim.volumeName()))
-                .filter(each -> each.type() == Type.RESTORE
-                        ? facts.feed()
-                                .find(new OperationCopies(facts, each).undoSnapshot(claim.volumeName()))
-                                .isEmpty()
-                        : each.type() == Type.PROMOTE && !each.target().equals(copy.node()))
-                .filter(each -> each.phase() == Phase.SUCCEEDED
-                        || (each.phase() == Phase.SWITCHING && each.target().equals(home)))
-                .anyMatch(each -> ordered.getEpochSecond() < each.phaseTime().getEpochSecond());
+                .filter(each -> dropsFormerContent(each, copy) && hasInstalled(each))
+                .anyMatch(each -> created.getEpochSecond() < each.phaseTime().getEpochSecond());
+    }
+
+    /** Whether the operation replaces the volume with content other than this copy's, and has not saved it in a snapshot. */
+    private boolean dropsFormerContent(VolumeOperation operation, VolumeCopy copy) {
+        if (operation.type() == Type.RESTORE) {
+            ResourceKey undo = new OperationCopies(facts, operation).undoSnapshot(claim.volumeName());
+            return facts.feed().find(undo).isEmpty();
+        }
+        return operation.type() == Type.PROMOTE && !operation.target().equals(copy.node());
+    }
+
+    private boolean hasInstalled(VolumeOperation operation) {
+        boolean isSwitchingHere =
+                operation.phase() == Phase.SWITCHING && operation.target().equals(home);
+        return operation.phase() == Phase.SUCCEEDED || isSwitchingHere;
     }
 
     /** A malformed annotation or a missing class changes nothing for a copy that exists. */
     private Optional<Duration> interval(LocalClaim of) {
         VolumePolicy policy = of.policy();
         boolean isKnown = of.storageClass() != null || policy.isStated(VolumePolicy.STANDBY);
-        return isKnown && !policy.isMalformed(VolumePolicy.STANDBY)
-                ? policy.standby()
-                : facts.standbys(of.volumeName()).stream()
-                        .map(VolumeCopy::interval)
-                        .findFirst()
-                        .or(policy.inherited()::standby);
+        if (isKnown && !policy.isMalformed(VolumePolicy.STANDBY)) {
+            return policy.standby();
+        }
+        List<VolumeCopy> existing = facts.standbys(of.volumeName());
+        if (!existing.isEmpty()) {
+            return Optional.of(existing.getFirst().interval());
+        }
+        return policy.inherited().standby();
     }
 
     private NextStep promote() {
