@@ -7,7 +7,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.adapter.CopyPrograms;
-import dev.troupe.storage.copies.plan.CopyPlan;
+import dev.troupe.storage.copies.plan.CopyRefusal;
 import dev.troupe.storage.port.HostStorage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +65,7 @@ public final class VolumeContents {
                 .orElse(copy.sourceNode());
         boolean isUsed = users.isUsed(copy.sourceVolume());
         Optional<String> refusal = Optional.ofNullable(objects.volume(copy.sourceVolume()))
-                .flatMap(volume -> CopyPlan.refusal(copy, volume, hostname, isUsed));
+                .flatMap(volume -> CopyRefusal.of(copy, volume, hostname, isUsed));
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }

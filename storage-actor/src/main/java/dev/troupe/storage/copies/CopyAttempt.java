@@ -184,7 +184,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
 
     private ObjectNode age(VolumeCopy copy) {
         try {
-            return CopyPlan.trueAge(copy, files.state(copy));
+            return CopyPlan.standbyStatus(copy, files.state(copy));
         } catch (IOException e) {
             LOG.warn("cannot read the files of the copy {}: {}", copy.name(), Failures.text(e));
             return Json.object();

@@ -14,6 +14,7 @@ import dev.troupe.storage.LocalVolumeFiles;
 import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.copies.plan.CopyAgenda;
+import dev.troupe.storage.copies.plan.CopyEviction;
 import dev.troupe.storage.copies.plan.CopyPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -205,7 +206,10 @@ public final class NodeCopies {
 
     private void giveUpStandbyCopies() throws IOException {
         for (List<VolumeCopy> unit : CopyAgenda.units(node.orders())) {
-            if (CopyPlan.isRenewable(unit) && canDelete(unit) && !node.pool().hasRoom(0) && reserve(unit)) {
+            if (CopyEviction.isRenewable(unit)
+                    && canDelete(unit)
+                    && !node.pool().hasRoom(0)
+                    && reserve(unit)) {
                 giveUpStandby(unit);
                 releaseSpace();
             }
@@ -229,7 +233,7 @@ public final class NodeCopies {
     private void giveUpScheduledSnapshots() throws IOException {
         List<VolumeCopy> orders = new ArrayList<>(node.orders());
         while (!node.pool().hasRoom(0)) {
-            List<VolumeCopy> unit = CopyPlan.firstToGiveWay(orders);
+            List<VolumeCopy> unit = CopyEviction.oldestScheduledSnapshots(orders);
             if (!orders.removeAll(unit)) {
                 return;
             }

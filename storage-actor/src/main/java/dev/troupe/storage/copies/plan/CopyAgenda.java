@@ -110,15 +110,23 @@ public final class CopyAgenda {
      * status says so, and after each change of it.
      */
     private Instant due(List<VolumeCopy> unit, Instant now) {
-        return known.merge(
-                        specs(unit),
-                        new Known(now, 0, unit),
-                        (last, _) -> last.due().equals(Instant.MAX)
-                                        && !(last.orders().equals(unit)
-                                                && unit.stream().allMatch(CopyAgenda::showsItsEnd))
-                                ? new Known(now.plus(RECHECK), 0, unit)
-                                : last)
-                .due();
+        Map<String, JsonNode> specs = specs(unit);
+        Known last = known.get(specs);
+        if (last == null) {
+            known.put(specs, new Known(now, 0, unit));
+            return now;
+        }
+        boolean isFinished = last.due().equals(Instant.MAX);
+        if (!isFinished) {
+            return last.due();
+        }
+        boolean isConfirmed = last.orders().equals(unit) && unit.stream().allMatch(CopyAgenda::showsItsEnd);
+        if (isConfirmed) {
+            return Instant.MAX;
+        }
+        Instant recheck = now.plus(RECHECK);
+        known.put(specs, new Known(recheck, 0, unit));
+        return recheck;
     }
 
     private static boolean showsItsEnd(VolumeCopy copy) {

@@ -1,6 +1,5 @@
 package dev.troupe.storage.copies.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
@@ -8,8 +7,6 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Install;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
-import dev.troupe.protocol.volume.copy.VolumeForm;
-import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.storage.copies.plan.CopyAction.BackUp;
 import dev.troupe.storage.copies.plan.CopyAction.DeleteFiles;
@@ -20,203 +17,160 @@ import dev.troupe.storage.copies.plan.CopyAction.MarkAbandoned;
 import dev.troupe.storage.copies.plan.CopyAction.MarkExecuted;
 import dev.troupe.storage.copies.plan.CopyAction.Refresh;
 import dev.troupe.storage.copies.plan.CopyAction.Report;
-import dev.troupe.storage.plan.VolumeContent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What a node does for a unit of VolumeCopies. It follows from the orders and the disk alone, so the node can begin again after a
- * failure or a crash at any point.
+ * What a node does for a group of VolumeCopies that show one instant. The plan follows from the objects and the disk alone, so the
+ * node can begin again after a failure or a crash at any point.
  *
- * @param due when the unit needs its next plan, unless an order changes
+ * @param actions the steps, of which each runs only if those before it have succeeded
+ * @param due when the group needs its next plan, unless one of its objects changes
  */
 public record CopyPlan(List<CopyAction> actions, Instant due) {
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration RECHECK = Duration.ofSeconds(5);
 
     /** Content that is lost may come back with its disk. */
-    private static final Duration SLOW_LOOK = Duration.ofMinutes(1);
+    private static final Duration RECHECK_LOST = Duration.ofMinutes(1);
 
-    /** @param hasVolume whether the node has content of the order's volume */
+    /** The objects of a new group are created one by one, so for this long it is no failure if some are missing. */
+    private static final Duration GROUP_TIMEOUT = Duration.ofMinutes(1);
+
+    /** @param hasVolume whether the node has content of the copy's volume */
     public record Member(VolumeCopy copy, CopyOnDisk state, boolean hasVolume) {}
 
     /**
-     * @param orders all of this node
+     * Plans each member by its {@link CopyState}, and then one transfer for all members that need their source.
+     *
+     * @param copiesOfNode all VolumeCopies of this node
      * @param targetSince since when the node has used its present backup target
      */
-    public static CopyPlan of(List<Member> unit, List<VolumeCopy> orders, Instant targetSince, Instant now) {
+    public static CopyPlan of(List<Member> group, List<VolumeCopy> copiesOfNode, Instant targetSince, Instant now) {
         CopyPlan plan = done();
-        List<Member> wanting = new ArrayList<>();
-        for (Member member : unit) {
-            Optional<CopyPlan> settled = withoutSource(member, now);
-            if (settled.isEmpty()) {
-                wanting.add(member);
+        List<VolumeCopy> toTransfer = new ArrayList<>();
+        for (Member member : group) {
+            CopyState state = CopyState.of(member.copy(), member.state());
+            plan = plan.and(ofMember(member, state, now));
+            if (state == CopyState.NEEDS_SOURCE) {
+                toTransfer.add(member.copy());
             }
-            plan = plan.and(settled.orElseGet(
-                    () -> done(new Report(member.copy(), trueAge(member.copy(), member.state())))));
         }
-        if (wanting.isEmpty()) {
+        if (toTransfer.isEmpty()) {
             return plan;
         }
 
-        List<VolumeCopy> copies = wanting.stream().map(Member::copy).toList();
-        VolumeCopy first = copies.getFirst();
-        if (first.install() == Install.NOT_YET && unit.size() < first.unitSize()) {
-            return plan.and(incomplete(first, now));
+        VolumeCopy first = toTransfer.getFirst();
+        boolean lacksMembers = first.install() == Install.NOT_YET && group.size() < first.unitSize();
+        if (lacksMembers) {
+            return plan.and(awaitMembers(first, now));
         }
-        return plan.and(
-                yieldsToMove(copies, orders) ? done().again(now.plus(LOOK)) : fromSource(copies, targetSince, now));
+        if (yieldsToMove(toTransfer, copiesOfNode)) {
+            return plan.again(now.plus(RECHECK));
+        }
+        if (first.purpose() == Purpose.BACKUP) {
+            return plan.and(backUp(toTransfer, targetSince, now));
+        }
+        return plan.and(fetch(toTransfer, now));
     }
 
-    /**
-     * Why the source must not copy its volume for this order. What a volume has left behind must not pass for its present content. And
-     * content that is being replaced must not overwrite a standby copy, or become the latest backup. The snapshot that saves
-     * it must have the last writes, also those of a pod that the API no longer has.
-     *
-     * @param hostname the source's name in node affinities
-     * @param isUsed whether a pod on the source has the volume
-     */
-    public static Optional<String> refusal(VolumeCopy copy, JsonNode volume, String hostname, boolean isUsed) {
-        String holder = ObjectMetaView.of(volume).annotation(VolumeHome.HOLDER);
-        if (!holder.isEmpty() && !holder.equals(copy.sourceNode())) {
-            return Optional.of("the volume has moved to the node " + holder);
-        }
-        if (VolumeHome.isClosed(volume) && !VolumeHome.hostnames(volume).contains(hostname)) {
-            return Optional.of("the volume has moved to another node");
-        }
-        if (isUsed && copy.purpose() == Purpose.SNAPSHOT && VolumeHome.isClosed(volume)) {
-            return Optional.of("the volume is being moved or replaced, and a pod still has it mounted");
-        }
-        boolean isReplaced =
-                VolumeHome.isClosed(volume) || VolumeContent.of(volume).equals(VolumeContent.NEW);
-        return Optional.of("the volume is being moved or replaced")
-                .filter(_ -> isReplaced && (copy.follows() || copy.isExpendable()));
+    private static CopyPlan ofMember(Member member, CopyState state, Instant now) {
+        VolumeCopy copy = member.copy();
+        return switch (state) {
+            case DISCARDING -> discard(member).and(done(new DeleteFiles(copy), Report.of(copy, Phase.DISCARDED, "")));
+            case PROBING ->
+                done(Report.of(copy, member.hasVolume() ? Phase.READY : Phase.LOST, ""))
+                        .again(now.plus(RECHECK));
+            case ABANDONED -> done(new DeleteFiles(copy)).and(lost(copy, now));
+            case INSTALLED -> installed(member, now);
+            case LOST -> lost(copy, now);
+            case COMPLETE -> use(copy, ((CopyOnDisk.Complete) member.state()).describe(Json.object()));
+            case READY_WITHOUT_FILE -> use(copy, Json.object());
+            case NEEDS_SOURCE -> done(new Report(copy, standbyStatus(copy, member.state())));
+        };
     }
 
     /** A move continues from the standby copies on its target, so these must not fetch the same data beside it. */
-    public static boolean yieldsToMove(List<VolumeCopy> unit, List<VolumeCopy> orders) {
-        return orders.stream()
-                .filter(move ->
-                        move.purpose() == Purpose.MOVE && !move.sourceVolume().isEmpty() && !move.isToBeDiscarded())
-                .filter(move -> move.phase() != Phase.READY || move.install() != Install.NOT_YET)
-                .anyMatch(move -> unit.stream()
-                        .anyMatch(copy -> copy.purpose() == Purpose.STANDBY
-                                && follows(copy)
-                                && copy.volume().equals(move.volume())));
-    }
-
-    /** The oldest unit of scheduled snapshots that no undo needs, for a disk that is nearly full. Empty if none is left. */
-    public static List<VolumeCopy> firstToGiveWay(List<VolumeCopy> orders) {
-        List<String> read = orders.stream()
-                .filter(copy -> copy.purpose() == Purpose.REVERT)
-                .map(VolumeCopy::sourceCopy)
+    public static boolean yieldsToMove(List<VolumeCopy> group, List<VolumeCopy> copiesOfNode) {
+        List<String> arriving = copiesOfNode.stream()
+                .filter(CopyPlan::isTransferringMove)
+                .map(VolumeCopy::volume)
                 .toList();
-        return CopyAgenda.units(orders.stream()
-                        .filter(copy -> copy.isExpendable() && copy.phase() == Phase.READY)
-                        .toList())
-                .stream()
-                .filter(unit -> unit.stream().noneMatch(copy -> read.contains(copy.name())))
-                .min(Comparator.comparing(unit -> unit.getFirst().contentTime().orElse(Instant.MIN)))
-                .orElse(List.of());
+        return group.stream()
+                .filter(copy -> copy.purpose() == Purpose.STANDBY && CopyState.isPeriodic(copy))
+                .anyMatch(standby -> arriving.contains(standby.volume()));
     }
 
-    /** Whether these are standby copies that their source could fill again. */
-    public static boolean isRenewable(List<VolumeCopy> unit) {
-        return unit.stream()
-                .allMatch(copy -> copy.purpose() == Purpose.STANDBY && follows(copy) && copy.phase() == Phase.READY);
+    private static boolean isTransferringMove(VolumeCopy copy) {
+        boolean movesVolume =
+                copy.purpose() == Purpose.MOVE && !copy.sourceVolume().isEmpty();
+        boolean waitsForPodsToStop = copy.phase() == Phase.READY && copy.install() == Install.NOT_YET;
+        return movesVolume && !copy.isToBeDiscarded() && !waitsForPodsToStop;
     }
 
-    public static CopyPlan giveUp(List<VolumeCopy> unit) {
+    /** Returns the plan that deletes a group which {@link CopyEviction} has chosen. */
+    public static CopyPlan giveUp(List<VolumeCopy> group) {
         String message =
-                "the node " + unit.getFirst().node() + " has deleted this copy, because its disk is nearly full";
-        return each(unit, copy -> done(Report.of(copy, Phase.LOST, message), new DeleteFiles(copy)));
-    }
-
-    /** Empty if the order needs content from its source. */
-    private static Optional<CopyPlan> withoutSource(Member member, Instant now) {
-        VolumeCopy copy = member.copy();
-        if (copy.isToBeDiscarded()) {
-            return Optional.of(discard(member).and(done(new DeleteFiles(copy), Report.of(copy, Phase.DISCARDED, ""))));
-        }
-        if (copy.purpose() == Purpose.FORMER) {
-            return Optional.of(done(Report.of(copy, member.hasVolume() ? Phase.READY : Phase.LOST, ""))
-                    .again(now.plus(LOOK)));
-        }
-        boolean adopts = copy.purpose() == Purpose.MOVE && isSourceless(copy);
-        return switch (member.state()) {
-            case CopyOnDisk.Abandoned _ ->
-                Optional.of(done(new DeleteFiles(copy)).and(lost(copy, now)));
-            case CopyOnDisk.Executed _ -> Optional.of(installed(member, now));
-            case CopyOnDisk.Absent _, CopyOnDisk.Complete _ when adopts -> Optional.of(installed(member, now));
-            case CopyOnDisk.Absent _ -> absent(copy, now);
-            case CopyOnDisk.Complete _
-            when follows(copy) || copy.purpose() == Purpose.BACKUP || copy.install() == Install.LATEST ->
-                Optional.empty();
-            case CopyOnDisk.Complete file -> Optional.of(use(copy, file.describe(Json.object())));
-        };
-    }
-
-    private static Optional<CopyPlan> absent(VolumeCopy copy, Instant now) {
-        if (!copy.sourceBackup().isEmpty() && copy.purpose() == Purpose.SNAPSHOT) {
-            return copy.contentTime().map(_ -> use(copy, Json.object()));
-        }
-        // What is taken again would show another moment.
-        boolean isFixed = switch (copy.purpose()) {
-            case SNAPSHOT ->
-                copy.phase() == Phase.READY || copy.phase() == Phase.LOST || copy.install() == Install.AS_IT_IS;
-            case STANDBY -> copy.install() == Install.AS_IT_IS;
-            case BACKUP, MOVE, NEW, REVERT, FORMER -> false;
-        };
-        if (isFixed || isSourceless(copy)) {
-            return Optional.of(lost(copy, now));
-        }
-        boolean needsStoppedPods = copy.purpose() == Purpose.MOVE
-                && copy.form() == VolumeForm.DIRECTORY
-                && copy.sourceCopy().isEmpty();
-        return needsStoppedPods && copy.install() == Install.NOT_YET
-                ? Optional.of(use(copy, Json.object()))
-                : Optional.empty();
+                "the node " + group.getFirst().node() + " has deleted this copy, because its disk is nearly full";
+        return each(group, copy -> done(Report.of(copy, Phase.LOST, message), new DeleteFiles(copy)));
     }
 
     /**
-     * What each attempt reports first, and again with its failure. A restored cluster must learn how new a standby copy is, also if
-     * its source is gone, and if the attempt began before the restoration.
+     * Returns the phase, time and size of a complete standby copy as the disk has them, and no fields for any other copy. Each
+     * attempt reports them first, and again with its failure: a restored cluster must learn how new a standby copy is, also if its
+     * source is gone, and if the attempt began before the restoration.
      */
-    public static ObjectNode trueAge(VolumeCopy copy, CopyOnDisk state) {
-        return copy.purpose() == Purpose.STANDBY && state instanceof CopyOnDisk.Complete file
-                ? file.describe(Json.object().put("phase", Words.of(Phase.READY)))
-                : Json.object();
-    }
-
-    private static CopyPlan fromSource(List<VolumeCopy> unit, Instant targetSince, Instant now) {
-        VolumeCopy first = unit.getFirst();
-        CopyPlan use = each(unit, copy -> use(copy, Json.object()));
-        if (first.purpose() == Purpose.BACKUP) {
-            Instant due = first.contentTime()
-                    .filter(last -> !last.isBefore(targetSince))
-                    .filter(_ ->
-                            unit.stream().allMatch(copy -> copy.contentTime().equals(first.contentTime())))
-                    .map(last -> follows(first) ? last.plus(first.interval()) : Instant.MAX)
-                    .orElse(now);
-            return due.isAfter(now)
-                    ? use.again(due)
-                    : done(new BackUp(unit))
-                            .and(each(unit, copy -> done(new DeleteFiles(copy))))
-                            .and(use)
-                            .again(follows(first) ? now.plus(first.interval()) : Instant.MAX);
+    public static ObjectNode standbyStatus(VolumeCopy copy, CopyOnDisk state) {
+        if (copy.purpose() == Purpose.STANDBY && state instanceof CopyOnDisk.Complete file) {
+            return file.describe(Json.object().put("phase", Words.of(Phase.READY)));
         }
-        return done(first.sourceBackup().isEmpty() ? new Refresh(unit) : new FindBackups(unit))
-                .and(use)
-                .again(follows(first) ? now.plus(first.interval()) : Instant.MAX);
+        return Json.object();
     }
 
-    /** For a copy that has its content. */
+    private static CopyPlan fetch(List<VolumeCopy> group, Instant now) {
+        VolumeCopy first = group.getFirst();
+        CopyAction transfer = first.sourceBackup().isEmpty() ? new Refresh(group) : new FindBackups(group);
+        return done(transfer).and(useAll(group)).again(nextRenewal(first, now));
+    }
+
+    private static CopyPlan backUp(List<VolumeCopy> group, Instant targetSince, Instant now) {
+        Instant due = backupDue(group, targetSince, now);
+        if (due.isAfter(now)) {
+            return useAll(group).again(due);
+        }
+        CopyPlan deleteFiles = each(group, copy -> done(new DeleteFiles(copy)));
+        return done(new BackUp(group)).and(deleteFiles).and(useAll(group)).again(nextRenewal(group.getFirst(), now));
+    }
+
+    private static Instant backupDue(List<VolumeCopy> group, Instant targetSince, Instant now) {
+        VolumeCopy first = group.getFirst();
+        Optional<Instant> last = first.contentTime();
+        if (last.isEmpty()) {
+            return now;
+        }
+        boolean isInFormerTarget = last.get().isBefore(targetSince);
+        boolean showsOneInstant =
+                group.stream().allMatch(copy -> copy.contentTime().equals(last));
+        if (isInFormerTarget || !showsOneInstant) {
+            return now;
+        }
+        return nextRenewal(first, last.get());
+    }
+
+    private static Instant nextRenewal(VolumeCopy copy, Instant last) {
+        return CopyState.isPeriodic(copy) ? last.plus(copy.interval()) : Instant.MAX;
+    }
+
+    private static CopyPlan useAll(List<VolumeCopy> group) {
+        return each(group, copy -> use(copy, Json.object()));
+    }
+
+    /** Reports a copy that has its content as ready, or installs it if that is asked for. The facts are added to the report. */
     private static CopyPlan use(VolumeCopy copy, ObjectNode facts) {
         boolean installs = copy.install() != Install.NOT_YET;
         Report report = Report.of(copy, installs ? Phase.INSTALLED : Phase.READY, "");
@@ -232,12 +186,16 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 .and(member.hasVolume() ? done(Report.of(copy, Phase.INSTALLED, "")) : lost(copy, now));
     }
 
+    /** What discarding a copy does to the volume itself. */
     private static CopyPlan discard(Member member) {
         VolumeCopy copy = member.copy();
         boolean isExecuted = member.state() instanceof CopyOnDisk.Executed;
         return switch (copy.purpose()) {
+            // The volume has left this node. The mark keeps a restored object from deleting it again after its return.
             case FORMER -> isExecuted ? done() : done(new DeleteVolume(copy), new MarkExecuted(copy));
+            // The content was installed for a claim that no longer waits for it.
             case NEW -> isExecuted ? done(new DeleteVolume(copy)) : done();
+            // The move may have failed after the installation.
             case MOVE -> isExecuted ? done(new MarkAbandoned(copy)) : done();
             case SNAPSHOT, STANDBY, BACKUP, REVERT -> done();
         };
@@ -246,30 +204,23 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     private static CopyPlan lost(VolumeCopy copy, Instant now) {
         boolean hasCause = copy.phase() == Phase.LOST && !copy.message().isEmpty();
         String cause = hasCause ? copy.message() : "the node " + copy.node() + " does not have this content";
-        return done(Report.of(copy, Phase.LOST, cause)).again(now.plus(SLOW_LOOK));
+        return done(Report.of(copy, Phase.LOST, cause)).again(now.plus(RECHECK_LOST));
     }
 
-    /** The orders of a new unit arrive one by one, which is no failure. */
-    private static CopyPlan incomplete(VolumeCopy copy, Instant now) {
-        Instant timeout = ObjectMetaView.of(copy.tree()).creationTimestamp().plus(SLOW_LOOK);
-        return now.isBefore(timeout)
-                ? done().again(timeout)
-                : done(new Report(
-                        copy, Json.object().put("message", "waiting for the orders of the pod's other volumes")));
+    private static CopyPlan awaitMembers(VolumeCopy copy, Instant now) {
+        Instant timeout = ObjectMetaView.of(copy.tree()).creationTimestamp().plus(GROUP_TIMEOUT);
+        if (now.isBefore(timeout)) {
+            return done().again(timeout);
+        }
+        return done(
+                new Report(copy, Json.object().put("message", "waiting for the orders of the pod's other volumes")));
     }
 
-    private static boolean isSourceless(VolumeCopy copy) {
-        return copy.sourceNode().isEmpty() && copy.sourceBackup().isEmpty();
+    private static CopyPlan each(List<VolumeCopy> group, Function<VolumeCopy, CopyPlan> plan) {
+        return group.stream().map(plan).reduce(done(), CopyPlan::and);
     }
 
-    private static boolean follows(VolumeCopy copy) {
-        return copy.follows() && copy.install() == Install.NOT_YET;
-    }
-
-    private static CopyPlan each(List<VolumeCopy> unit, Function<VolumeCopy, CopyPlan> plan) {
-        return unit.stream().map(plan).reduce(done(), CopyPlan::and);
-    }
-
+    /** A plan with these actions, after which nothing is due. */
     private static CopyPlan done(CopyAction... actions) {
         return new CopyPlan(List.of(actions), Instant.MAX);
     }

@@ -13,6 +13,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.simulator.cluster.Disk.Version;
 import dev.troupe.storage.copies.plan.CopyAction;
 import dev.troupe.storage.copies.plan.CopyAgenda;
+import dev.troupe.storage.copies.plan.CopyEviction;
 import dev.troupe.storage.copies.plan.CopyOnDisk;
 import dev.troupe.storage.copies.plan.CopyPlan;
 import java.time.Duration;
@@ -84,12 +85,12 @@ final class CopyOrders {
 
     /** Scheduled snapshots go first, and then standby copies whose source answers. */
     private CompletionStage<?> giveWay() {
-        List<VolumeCopy> oldest = CopyPlan.firstToGiveWay(node.orders());
+        List<VolumeCopy> oldest = CopyEviction.oldestScheduledSnapshots(node.orders());
         if (!oldest.isEmpty()) {
             return giveUp(oldest);
         }
         for (List<VolumeCopy> unit : CopyAgenda.units(node.orders())) {
-            if (CopyPlan.isRenewable(unit) && agenda.reserve(unit)) {
+            if (CopyEviction.isRenewable(unit) && agenda.reserve(unit)) {
                 return completedFuture(unit)
                         .thenCompose(new Attempt(unit)::offer)
                         .thenCompose(_ -> giveUp(unit))
@@ -134,7 +135,8 @@ final class CopyOrders {
 
         private CompletionStage<?> failed(VolumeCopy copy, Throwable failure) {
             return report(
-                    copy, CopyPlan.trueAge(copy, disk.member(copy).state()).put("message", Failures.text(failure)));
+                    copy,
+                    CopyPlan.standbyStatus(copy, disk.member(copy).state()).put("message", Failures.text(failure)));
         }
 
         CompletionStage<Instant> execute(CopyPlan plan) {

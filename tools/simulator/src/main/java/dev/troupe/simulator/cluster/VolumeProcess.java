@@ -18,7 +18,7 @@ import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.simulator.cluster.Disk.Content;
 import dev.troupe.simulator.cluster.Disk.Version;
 import dev.troupe.storage.copies.plan.CopyOnDisk;
-import dev.troupe.storage.copies.plan.CopyPlan;
+import dev.troupe.storage.copies.plan.CopyRefusal;
 import dev.troupe.storage.plan.VolumeContent;
 import dev.troupe.storage.plan.VolumeHolder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -159,7 +159,7 @@ final class VolumeProcess {
     private CompletionStage<Void> requireReadable(VolumeCopy copy) {
         return holding(
                 copy.sourceVolume(),
-                volume -> CopyPlan.refusal(copy, volume, name(), disk.isUsed(copy.sourceVolume()))
+                volume -> CopyRefusal.of(copy, volume, name(), disk.isUsed(copy.sourceVolume()))
                         .map(why -> CompletableFuture.<Void>failedFuture(new VolumeFailure(why)))
                         .orElse(completedFuture(null)));
     }
