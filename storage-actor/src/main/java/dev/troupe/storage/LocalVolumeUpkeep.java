@@ -114,6 +114,10 @@ final class LocalVolumeUpkeep {
         Set<String> names = new HashSet<>();
         for (StoredObject object : objects.copies(node)) {
             VolumeCopy copy = new VolumeCopy(object.view());
+            if (!copy.isUnderstood()) {
+                names.add(copy.volume());
+                names.add(copy.sourceVolume());
+            }
             VolumeCopy.Purpose purpose = copy.purpose();
             if (purpose == VolumeCopy.Purpose.FORMER || copy.install() != VolumeCopy.Install.NOT_YET) {
                 names.add(copy.volume());

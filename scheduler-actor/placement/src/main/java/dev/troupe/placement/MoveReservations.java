@@ -65,7 +65,7 @@ public final class MoveReservations {
             Optional<Reservation> known =
                     Optional.ofNullable(byOperation.get(object.header().uid()));
             Optional<Reservation> reservation = switch (operation.phase()) {
-                case PENDING -> known;
+                case PENDING, UNKNOWN -> known;
                 case COPYING -> read(feed, operation, List.of());
                 case STOPPING, SWITCHING, STARTING ->
                     read(feed, operation, known.map(Reservation::former).orElse(List.of()));

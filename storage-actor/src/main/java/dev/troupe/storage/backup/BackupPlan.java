@@ -11,10 +11,12 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.storage.plan.CopyUnit;
 import dev.troupe.storage.plan.VolumeContent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +72,25 @@ record BackupPlan(
                 && NAME.matcher(copy.name()).matches();
     }
 
+    /** Returns a sentence if an object of the group has a value that this version does not know. */
+    Optional<String> unknownValue() {
+        List<VolumeCopy> all = new ArrayList<>(copies);
+        for (BackupSubject member : group) {
+            for (VolumeOperation operation : member.replacements()) {
+                if (operation.unknownValue().isPresent()) {
+                    return operation.unknownValue();
+                }
+            }
+            all.addAll(member.copies());
+        }
+        return VolumeCopy.firstUnknown(all);
+    }
+
     Optional<Write> next() {
+        if (unknownValue().isPresent()) {
+            // It may stand for a recovery or a newer copy. The nodes go on with the backups that they have.
+            return Optional.empty();
+        }
         for (VolumeCopy copy : copies) {
             if (isOwn(copy) && hasEnded(copy)) {
                 return Optional.of(new Write.Delete(copy));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * A bound volume.
  *
  * @param isPolicyKnown false if its class is missing or its annotation is malformed
- * @param replacements its VolumeOperations of the types Restore and Promote
+ * @param replacements its VolumeOperations of the types Restore and Promote, and unfinished ones of unknown types
  * @param copies all its VolumeCopies
  */
 record BackupSubject(

@@ -19,7 +19,6 @@ import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
-import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.storage.backup.BackupPlan.Write;
 import dev.troupe.storage.plan.ClaimUsers;
 import java.time.Duration;
@@ -144,6 +143,9 @@ public final class VolumeBackupController implements Reconciler<String> {
                 context.feed().list(FeedFilter.of(Resources.NODES)).objects();
         BackupPlan plan = new BackupPlan(
                 subject, group, copies(volume), nodes, all, context.feed().head(), restored, now);
+        if (subject != null) {
+            plan.unknownValue().ifPresent(text -> warn(subject, "UnknownValue", text, text));
+        }
         Optional<Write> write = plan.next();
         if (write.isPresent()) {
             return execute(write.get(), subject);
@@ -179,11 +181,19 @@ public final class VolumeBackupController implements Reconciler<String> {
                 local,
                 isStated && !policy.isMalformed(VolumePolicy.BACKUP),
                 VolumeOperation.in(context.feed(), key.namespace()).stream()
-                        .filter(each -> each.type() == Type.RESTORE || each.type() == Type.PROMOTE)
+                        .filter(VolumeBackupController::mayReplace)
                         .filter(each ->
                                 each.claim().equals(key) || each.volumes().contains(volume.name()))
                         .toList(),
                 copies(volume.name()));
+    }
+
+    private static boolean mayReplace(VolumeOperation operation) {
+        return switch (operation.type()) {
+            case RESTORE, PROMOTE -> true;
+            case UNKNOWN -> !operation.isFinished();
+            case MOVE, REVERT -> false;
+        };
     }
 
     private CompletionStage<ReconcileResult> execute(Write write, @Nullable BackupSubject subject) {

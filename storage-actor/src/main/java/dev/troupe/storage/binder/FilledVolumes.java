@@ -120,7 +120,7 @@ final class FilledVolumes {
     }
 
     private CompletionStage<ReconcileResult> follow(Claim claim, StorageClass storageClass, VolumeCopy copy) {
-        if (copy.phase() != VolumeCopy.Phase.INSTALLED || copy.isToBeDiscarded()) {
+        if (!copy.isUnderstood() || copy.phase() != VolumeCopy.Phase.INSTALLED || copy.isToBeDiscarded()) {
             String trouble = CopySteps.trouble(copy);
             return trouble.isEmpty()
                     ? writer.pending(claim, "Normal", "Provisioning", "the node " + copy.node() + " copies the source")

@@ -186,6 +186,7 @@ final class CopyReceiver {
         VolumeCopy other = node.orders().stream()
                 .filter(each -> each.volume().equals(copy.volume())
                         && !each.name().equals(copy.name())
+                        && each.isUnderstood()
                         && !each.isToBeDiscarded())
                 .filter(each -> each.purpose() == Purpose.STANDBY
                         || (each.purpose() == Purpose.SNAPSHOT

@@ -123,6 +123,7 @@ final class CopySender implements VolumeExchange {
                             .join()
                             .view()))
                     .filter(copy -> copy.sourceNode().equals(node.name())
+                            && copy.isUnderstood()
                             && !copy.isToBeDiscarded()
                             && copy.phase() != VolumeCopy.Phase.INSTALLED);
         } catch (CompletionException e) {

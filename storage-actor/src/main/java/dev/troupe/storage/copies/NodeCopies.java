@@ -22,8 +22,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
@@ -73,6 +75,9 @@ public final class NodeCopies {
     private final CopyAgenda agenda = new CopyAgenda();
     private final ReentrantLock tidying = new ReentrantLock();
 
+    /** The warnings about copies that are left alone, so that each is logged once. */
+    private Set<String> warnings = Set.of();
+
     public NodeCopies(Parts node) {
         this.node = node;
         this.files = new CopyFiles(node.places(), node.pool());
@@ -89,8 +94,19 @@ public final class NodeCopies {
 
     /** Starts what is due. Call it after each change of a VolumeCopy, and every second. Does not block. */
     public synchronized void look() {
-        agenda.begin(node.orders(), node.clock().instant())
+        List<VolumeCopy> copies = node.orders();
+        warnOfUnknownValues(copies);
+        agenda.begin(copies, node.clock().instant())
                 .forEach(unit -> node.threads().execute(() -> attempt(unit)));
+    }
+
+    private void warnOfUnknownValues(List<VolumeCopy> copies) {
+        Set<String> current = new HashSet<>();
+        for (VolumeCopy copy : copies) {
+            VolumeCopy.firstUnknown(List.of(copy)).ifPresent(current::add);
+        }
+        current.stream().filter(warning -> !warnings.contains(warning)).forEach(LOG::warn);
+        warnings = current;
     }
 
     /** The view may lack this node's own last report, so the orders are read from the API. A changed one comes with the view. */
@@ -105,7 +121,8 @@ public final class NodeCopies {
                             .join()
                             .view()))
                     .toList();
-            if (CopyAgenda.specs(unit).equals(CopyAgenda.specs(seen))) {
+            boolean isUnderstood = unit.stream().allMatch(VolumeCopy::isUnderstood);
+            if (isUnderstood && CopyAgenda.specs(unit).equals(CopyAgenda.specs(seen))) {
                 attempt = new CopyAttempt(node, files, receiver, unit);
                 due = attempt.execute(attempt.plan());
             }
@@ -198,7 +215,7 @@ public final class NodeCopies {
     private void giveUpTransfers() throws IOException {
         giveUpVersions(Expendable.TRANSFERS);
         for (VolumeCopy copy : node.orders()) {
-            if (files.canDelete(copy)) {
+            if (copy.isUnderstood() && files.canDelete(copy)) {
                 deleteDraft(copy);
             }
         }

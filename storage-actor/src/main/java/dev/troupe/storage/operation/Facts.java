@@ -104,7 +104,7 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
         return standbys(volume.key().name()).stream()
                 .filter(copy ->
                         copy.phase() == VolumeCopy.Phase.READY && !copy.node().equals(home))
-                .filter(copy -> isReady(copy.node()));
+                .filter(copy -> copy.isUnderstood() && isReady(copy.node()));
     }
 
     List<StoredObject> pods(List<LocalClaim> claims) {

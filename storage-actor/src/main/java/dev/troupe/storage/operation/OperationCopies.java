@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -14,6 +15,7 @@ import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,6 +64,24 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
 
     private String name(String prefix, String volume) {
         return VolumeOperation.name(prefix, operation.object().header().uid(), volume);
+    }
+
+    /** The copies that the operation has created. */
+    List<StoredObject> created() {
+        String uid = operation.object().header().uid();
+        return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
+                .filter(copy -> uid.equals(copy.header().labels().get(LABEL)))
+                .toList();
+    }
+
+    /** Returns a sentence if the operation or one of its copies has a value that this version does not know. */
+    Optional<String> unknownValue() {
+        if (operation.unknownValue().isPresent()) {
+            return operation.unknownValue();
+        }
+        List<VolumeCopy> all = new ArrayList<>(incoming());
+        created().forEach(copy -> all.add(view(copy)));
+        return VolumeCopy.firstUnknown(all);
     }
 
     boolean usesStandby() {
@@ -127,6 +147,7 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
                         .put("nodeName", origin(claim.volumeName()).getFirst())
                         .put("copyName", origin(claim.volumeName()).getLast());
             case PROMOTE -> spec.put("install", Words.of(VolumeCopy.Install.AS_IT_IS));
+            case UNKNOWN -> throw new IllegalStateException("an operation of an unknown type must be left alone");
         }
         return create(copy);
     }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -63,7 +62,7 @@ final class OperationEnd {
                 return release.get();
             }
         }
-        Optional<NextStep> leftover = leftover(facts, operation);
+        Optional<NextStep> leftover = leftover(copies);
         if (leftover.isPresent()) {
             return leftover.get();
         }
@@ -102,10 +101,8 @@ final class OperationEnd {
     }
 
     /** Without the object of a former volume, the node keeps the old content as an orphan. */
-    private static Optional<NextStep> leftover(Facts facts, VolumeOperation operation) {
-        String uid = operation.object().header().uid();
-        return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
-                .filter(copy -> uid.equals(copy.header().labels().get(OperationCopies.LABEL)))
+    private static Optional<NextStep> leftover(OperationCopies copies) {
+        return copies.created().stream()
                 .filter(copy -> !view(copy).isToBeDiscarded())
                 .findFirst()
                 .map(copy -> view(copy).purpose() == VolumeCopy.Purpose.FORMER
@@ -164,7 +161,7 @@ final class OperationEnd {
     /** Deletes the object of a copy that is discarded, or whose node will not come back to do that. */
     static NextStep ofCopy(Facts facts, StoredObject object) {
         VolumeCopy copy = view(object);
-        if (!copy.isToBeDiscarded()) {
+        if (!copy.isToBeDiscarded() || !copy.isUnderstood()) {
             return NextStep.NOTHING;
         }
         Duration left = Duration.between(

@@ -16,7 +16,7 @@ final class OperationPhases {
             // Only a move waits for a pod to start.
             case SWITCHING -> Set.of(Phase.STARTING, Phase.SUCCEEDED, Phase.FAILED);
             case STARTING -> Set.of(Phase.SUCCEEDED, Phase.FAILED);
-            case SUCCEEDED, FAILED -> Set.of();
+            case SUCCEEDED, FAILED, UNKNOWN -> Set.of();
         };
     }
 }

@@ -66,7 +66,7 @@ final class OperationRun {
                 yield canOnlyGoForward ? switchOver() : failure().orElseGet(this::switching);
             }
             case STARTING -> new MoveEnd(facts, operation, claims, pods, reports).next();
-            case PENDING, SUCCEEDED, FAILED ->
+            case PENDING, SUCCEEDED, FAILED, UNKNOWN ->
                 throw new IllegalStateException("an operation does not run while it is " + operation.phase());
         };
     }
@@ -81,6 +81,7 @@ final class OperationRun {
             case REVERT -> Optional.empty();
             case PROMOTE -> askSource();
             case RESTORE -> askSource().or(this::fetch);
+            case UNKNOWN -> throw new IllegalStateException("an operation of an unknown type must be left alone");
         };
         if (preparation.isPresent()) {
             return preparation.get();

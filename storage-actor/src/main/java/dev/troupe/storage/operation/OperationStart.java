@@ -52,6 +52,8 @@ final class OperationStart {
         List<VolumeOperation> pending = VolumeOperation.in(facts.feed(), namespace).stream()
                 .filter(operation -> operation.phase() == Phase.PENDING && Facts.isHeld(operation))
                 .filter(operation -> !operation.object().header().terminating())
+                .filter(operation ->
+                        new OperationCopies(facts, operation).unknownValue().isEmpty())
                 .sorted(Comparator.comparing(VolumeOperation::phaseTime))
                 .toList();
         return pending.stream()
@@ -114,6 +116,7 @@ final class OperationStart {
             case REVERT -> revert();
             case PROMOTE -> promote();
             case RESTORE -> restore();
+            case UNKNOWN -> throw new IllegalStateException("an operation of an unknown type must be left alone");
         };
     }
 

@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
@@ -43,6 +44,13 @@ final class Standby {
     /** @param wasDeleted whether the volume was seen to be deleted with its content; its mere absence proves nothing */
     static NextStep next(Facts facts, String volume, boolean wasDeleted) {
         List<VolumeCopy> copies = facts.standbys(volume);
+        for (VolumeCopy copy : copies) {
+            Optional<String> unknown = VolumeCopy.firstUnknown(List.of(copy));
+            Optional<StoredObject> object = facts.find(Resources.VOLUME_COPIES, copy.name());
+            if (unknown.isPresent() && object.isPresent()) {
+                return new NextStep.Warn(object.get(), "UnknownValue", unknown.get());
+            }
+        }
         if (wasDeleted) {
             return copies.isEmpty() ? NextStep.NOTHING : discard(facts, copies.getFirst());
         }

@@ -208,11 +208,15 @@ public final class VolumeOperationController implements Reconciler<ResourceKey> 
     }
 
     private static NextStep next(Facts facts, VolumeOperation operation) {
+        Optional<String> unknown = new OperationCopies(facts, operation).unknownValue();
+        if (unknown.isPresent()) {
+            return new NextStep.Warn(operation.object(), "UnknownValue", unknown.get());
+        }
         boolean isDeleted = operation.object().header().terminating();
         boolean endsWithDrain = switch (operation.phase()) {
             // A failed one goes too, so that the next drain tries again.
             case PENDING, COPYING, STOPPING, FAILED -> true;
-            case SWITCHING, STARTING, SUCCEEDED -> false;
+            case SWITCHING, STARTING, SUCCEEDED, UNKNOWN -> false;
         };
         if (!isDeleted
                 && endsWithDrain

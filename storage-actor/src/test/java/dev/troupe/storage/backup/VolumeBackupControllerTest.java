@@ -298,4 +298,14 @@ class VolumeBackupControllerTest extends BackedUpVolume {
         await().untilAsserted(() ->
                 assertThat(events.messages("CopyPausesWrites")).anyMatch(text -> text.contains("2200 ms")));
     }
+
+    @Test
+    void aCopyOfAnUnknownPurposeIsNotDiscardedLikeAProbe() {
+        var copy = VolumeCopy.draft("probe-1-a", Purpose.SNAPSHOT, "c1", "pv", "default/db", VolumeForm.DIRECTORY);
+        copy.withObject("/spec").put("purpose", "Later");
+        cluster.put(copy);
+        start();
+        await().until(() -> !events.messages("UnknownValue").isEmpty());
+        awaitLive("UNKNOWN c1");
+    }
 }

@@ -3,6 +3,7 @@ package dev.troupe.storage.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -13,6 +14,8 @@ import dev.troupe.storage.plan.VolumeContent;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StandbyTest {
     private final OperatedCluster cluster = new OperatedCluster();
@@ -115,5 +118,27 @@ class StandbyTest {
         cluster.objects.erase(OperatedCluster.claim("log"));
         cluster.pass(Standby.RECHECK);
         assertThat(cluster.copies()).map(VolumeCopy::unitSize).containsExactly(1, 1);
+    }
+
+    @Test
+    void isNotDiscardedWhileItHasAnUnknownValue() {
+        ResourceKey key = VolumeCopy.key(standby.name());
+        cluster.objects.edit(key, copy -> copy.withObject("/spec").put("form", "Later"));
+        cluster.annotate(OperatedCluster.claim("data"), VolumePolicy.STANDBY, "off");
+        cluster.decide();
+        assertThat(cluster.copies()).singleElement().matches(copy -> !copy.isToBeDiscarded());
+        assertThat(cluster.events.messages("UnknownValue")).anyMatch(text -> text.contains("spec.form"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spec, type", "status, phase"})
+    void anOperationWithAnUnknownValueIsLeftAlone(String part, String field) {
+        ResourceKey key = cluster.request(Type.MOVE);
+        cluster.objects.edit(key, operation -> operation.withObject("/" + part).put(field, "Later"));
+        long revision = cluster.operation(key).object().revision();
+        cluster.pass(Standby.RECHECK);
+        assertThat(cluster.operation(key).object().revision()).isEqualTo(revision);
+        assertThat(cluster.copies()).map(VolumeCopy::name).containsExactly(standby.name());
+        assertThat(cluster.events.messages("UnknownValue")).anyMatch(text -> text.contains(part + "." + field));
     }
 }

@@ -263,4 +263,18 @@ class SnapshotControllerTest {
                  metadata: {name: %s, annotations: {api-approved.kubernetes.io: unapproved}}}""".formatted(spec, key.name()));
         await().until(() -> cluster.objects.committed(SnapshotView.CLASSES).size() == 1);
     }
+
+    @Test
+    void aCopyWithAnUnknownValueStaysWhenItsSnapshotIsDeleted() {
+        Taken taken = take();
+        cluster.answer(taken.copy(), "Later", "");
+        cluster.awaitField(taken.content(), READY, "false");
+        assertThat(cluster.field(taken.content(), "/status/error/message")).contains("\"Later\" of status.phase");
+        cluster.objects.delete(taken.snapshot());
+        await().until(() -> cluster.objects.existing(taken.content()).header().terminating());
+        assertThat(cluster.field(taken.copy(), "/spec/discard")).isEmpty();
+
+        cluster.answer(taken.copy(), "Ready", "");
+        cluster.awaitField(taken.copy(), "/spec/discard", "true");
+    }
 }

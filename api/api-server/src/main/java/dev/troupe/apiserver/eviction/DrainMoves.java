@@ -59,7 +59,7 @@ record DrainMoves(ObjectClient entities, ChangeFeed feed) {
                 .or(() -> feed.find(key).map(VolumeOperation::new))
                 .orElse(null);
         if (move != null) {
-            return move.phase() == Phase.PENDING || move.phase() == Phase.COPYING
+            return move.phase() == Phase.PENDING || move.phase() == Phase.COPYING || move.phase() == Phase.UNKNOWN
                     ? CompletableFuture.failedFuture(refusal(claim, progress(move)))
                     : CompletableFuture.completedFuture(null);
         }

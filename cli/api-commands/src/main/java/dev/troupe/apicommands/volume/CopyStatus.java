@@ -49,6 +49,9 @@ public final class CopyStatus {
     }
 
     static Optional<String> trouble(VolumeCopy copy, Instant now) {
+        if (!copy.isUnderstood()) {
+            return VolumeCopy.firstUnknown(List.of(copy));
+        }
         String cause = copy.message().isEmpty() ? "" : ": " + copy.message();
         if (copy.isLostSnapshot()) {
             return Optional.of(copy.claim() + ": a snapshot on " + copy.node() + " is lost" + cause);

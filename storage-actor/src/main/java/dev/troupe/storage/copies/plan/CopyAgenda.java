@@ -47,7 +47,7 @@ public final class CopyAgenda {
             return copy.isToBeDiscarded()
                     ? QUICK
                     : switch (copy.purpose()) {
-                        case SNAPSHOT, FORMER -> QUICK;
+                        case SNAPSHOT, FORMER, UNKNOWN -> QUICK;
                         case STANDBY, MOVE, NEW, REVERT -> TRANSFER;
                         case BACKUP -> BACKUP;
                     };
@@ -66,7 +66,10 @@ public final class CopyAgenda {
     private final Map<Set<String>, Lane> running = new HashMap<>();
     private Instant lastLook = Instant.MIN;
 
-    /** An order that is discarded or installed leaves its unit, which then waits. */
+    /**
+     * A copy that is discarded or installed leaves its group, which then waits. A group with a member that this version does not
+     * understand is left out, so that the node does nothing to it.
+     */
     public static List<List<VolumeCopy>> units(List<VolumeCopy> orders) {
         Map<String, List<VolumeCopy>> units = new TreeMap<>();
         for (VolumeCopy copy : orders) {
@@ -74,7 +77,9 @@ public final class CopyAgenda {
             String key = isAlone ? copy.name() : copy.purpose() + "/" + copy.sourceNode() + "/" + copy.unit();
             units.computeIfAbsent(key, _ -> new ArrayList<>()).add(copy);
         }
-        return List.copyOf(units.values());
+        return units.values().stream()
+                .filter(group -> group.stream().allMatch(VolumeCopy::isUnderstood))
+                .toList();
     }
 
     /** By the names of the orders. */
@@ -134,7 +139,7 @@ public final class CopyAgenda {
             case DISCARDED -> true;
             case INSTALLED -> !copy.isToBeDiscarded();
             case READY -> !copy.isToBeDiscarded() && copy.install() == Install.NOT_YET;
-            case PENDING, COPYING, LOST -> false;
+            case PENDING, COPYING, LOST, UNKNOWN -> false;
         };
     }
 

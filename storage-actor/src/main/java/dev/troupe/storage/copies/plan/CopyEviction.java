@@ -14,7 +14,7 @@ public final class CopyEviction {
     /** Returns the oldest group of scheduled snapshots that no revert reads; empty if none is left. */
     public static List<VolumeCopy> oldestScheduledSnapshots(List<VolumeCopy> copiesOfNode) {
         List<String> needed = copiesOfNode.stream()
-                .filter(copy -> copy.purpose() == Purpose.REVERT)
+                .filter(copy -> copy.purpose() == Purpose.REVERT || !copy.isUnderstood())
                 .map(VolumeCopy::sourceCopy)
                 .toList();
         List<VolumeCopy> scheduled = copiesOfNode.stream()

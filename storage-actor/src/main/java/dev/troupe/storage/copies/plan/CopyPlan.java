@@ -197,7 +197,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
             case NEW -> isExecuted ? done(new DeleteVolume(copy)) : done();
             // The move may have failed after the installation.
             case MOVE -> isExecuted ? done(new MarkAbandoned(copy)) : done();
-            case SNAPSHOT, STANDBY, BACKUP, REVERT -> done();
+            case SNAPSHOT, STANDBY, BACKUP, REVERT, UNKNOWN -> done();
         };
     }
 

@@ -76,7 +76,7 @@ enum CopyState {
         return switch (copy.purpose()) {
             case SNAPSHOT -> wasTaken || copy.install() == Install.AS_IT_IS;
             case STANDBY -> copy.install() == Install.AS_IT_IS;
-            case BACKUP, MOVE, NEW, REVERT, FORMER -> false;
+            case BACKUP, MOVE, NEW, REVERT, FORMER, UNKNOWN -> false;
         };
     }
 

@@ -29,6 +29,11 @@ public final class ContentSteps {
             return StorageStep.NOTHING;
         }
         Optional<StoredObject> copy = objects.find(Resources.VOLUME_COPIES, content.copyName());
+        Optional<String> unknown =
+                copy.flatMap(found -> VolumeCopy.firstUnknown(List.of(new VolumeCopy(found.view()))));
+        if (unknown.isPresent()) {
+            return Statuses.failed(object, unknown.get(), now);
+        }
         boolean isOther = copy.filter(found -> !fits(content, new VolumeCopy(found.view())))
                 .isPresent();
         if (object.header().terminating() && !isNeeded(content, objects)) {

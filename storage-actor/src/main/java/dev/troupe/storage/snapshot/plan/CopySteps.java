@@ -8,6 +8,8 @@ import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Ends the VolumeCopies of snapshots and of new claims. */
 public final class CopySteps {
@@ -31,7 +33,9 @@ public final class CopySteps {
         UNWANTED,
         /** Its node is told to delete the files. */
         DISCARDING,
-        DISCARDED
+        DISCARDED,
+        /** It has a value that this version does not know. */
+        UNKNOWN
     }
 
     private CopySteps() {}
@@ -48,6 +52,10 @@ public final class CopySteps {
 
     /** Why a copy does not become ready; empty if it only takes time. */
     public static String trouble(VolumeCopy copy) {
+        Optional<String> unknown = VolumeCopy.firstUnknown(List.of(copy));
+        if (unknown.isPresent()) {
+            return unknown.get();
+        }
         String detail = copy.message().isEmpty() ? "" : ": " + copy.message();
         if (copy.isToBeDiscarded()) {
             return "the copy on the node " + copy.node() + " is discarded";
@@ -74,7 +82,7 @@ public final class CopySteps {
         VolumeCopy copy = new VolumeCopy(object.view());
         return switch (state(object, copy)) {
             case FILLING -> ofNewVolume(object, copy, objects);
-            case KEPT -> StorageStep.NOTHING;
+            case KEPT, UNKNOWN -> StorageStep.NOTHING;
             case UNWANTED -> isInUse(copy.name(), objects) ? StorageStep.NOTHING : discard(object);
             case DISCARDING ->
                 objects.find(Resources.NODES, copy.node()).isPresent() ? StorageStep.NOTHING : awaitNode(object, now);
@@ -83,6 +91,9 @@ public final class CopySteps {
     }
 
     private static State state(StoredObject object, VolumeCopy copy) {
+        if (!copy.isUnderstood()) {
+            return State.UNKNOWN;
+        }
         if (copy.isToBeDiscarded()) {
             return copy.phase() == VolumeCopy.Phase.DISCARDED ? State.DISCARDED : State.DISCARDING;
         }
@@ -116,14 +127,19 @@ public final class CopySteps {
     private static boolean isInUse(String name, StorageObjects objects) {
         return objects.list(Resources.VOLUME_COPIES, "").stream()
                         .map(other -> new VolumeCopy(other.view()))
-                        .anyMatch(other -> other.sourceCopy().equals(name)
-                                && !other.isToBeDiscarded()
-                                && (other.phase() == VolumeCopy.Phase.PENDING
-                                        || other.phase() == VolumeCopy.Phase.COPYING))
+                        .anyMatch(other -> other.sourceCopy().equals(name) && mayStillRead(other))
                 || objects.list(ContentView.RESOURCE, "").stream()
                         .map(ContentView::new)
                         .anyMatch(content ->
                                 content.isLocal() && content.copyName().equals(name));
+    }
+
+    private static boolean mayStillRead(VolumeCopy copy) {
+        if (!copy.isUnderstood()) {
+            return true;
+        }
+        boolean isIncomplete = copy.phase() == VolumeCopy.Phase.PENDING || copy.phase() == VolumeCopy.Phase.COPYING;
+        return isIncomplete && !copy.isToBeDiscarded();
     }
 
     private static StorageStep discard(StoredObject copy) {

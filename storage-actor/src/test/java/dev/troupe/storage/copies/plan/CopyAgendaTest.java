@@ -3,11 +3,14 @@ package dev.troupe.storage.copies.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CopyAgendaTest {
     private static final Instant NOW = Instant.EPOCH;
@@ -39,5 +42,30 @@ class CopyAgendaTest {
         agenda.succeeded(agenda.begin(orders("Copying"), NOW).getFirst(), Instant.MAX);
         assertThat(agenda.begin(orders("Copying"), NOW)).isEmpty();
         assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(10))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"spec, purpose", "spec, form", "spec, install", "status, phase"})
+    void aCopyWithAnUnknownValueIsNeitherExecutedNorEvicted(String part, String field) {
+        List<VolumeCopy> copies = orders("Ready");
+        ObjectNode tree = (ObjectNode) copies.getFirst().tree();
+        tree.withObject("/spec").put("expendable", true);
+        assertThat(CopyEviction.oldestScheduledSnapshots(copies)).isEqualTo(copies);
+
+        tree.withObject("/" + part).put(field, "Later");
+        assertThat(agenda.begin(copies, NOW)).isEmpty();
+        assertThat(CopyEviction.oldestScheduledSnapshots(copies)).isEmpty();
+        assertThat(copies.getFirst().unknownValue())
+                .hasValue("this version of Troupe does not know the value \"Later\" of " + part + "." + field);
+    }
+
+    @Test
+    void absentValuesKeepTheirMeaning() {
+        VolumeCopy copy = new VolumeCopy(Json.read("{\"metadata\": {\"name\": \"a\"}, \"spec\": {}}"));
+        assertThat(copy.purpose()).isEqualTo(VolumeCopy.Purpose.SNAPSHOT);
+        assertThat(copy.form()).isEqualTo(VolumeForm.FILE_SYSTEM);
+        assertThat(copy.install()).isEqualTo(VolumeCopy.Install.NOT_YET);
+        assertThat(copy.phase()).isEqualTo(VolumeCopy.Phase.PENDING);
+        assertThat(agenda.begin(List.of(copy), NOW)).hasSize(1);
     }
 }

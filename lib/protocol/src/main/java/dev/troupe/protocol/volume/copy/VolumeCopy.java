@@ -30,7 +30,9 @@ public record VolumeCopy(JsonNode tree) {
         /** It replaces the volume's content, of which a snapshot exists. */
         REVERT,
         /** The volume itself on the node that it leaves. It is ready while that node has content. */
-        FORMER
+        FORMER,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** When the copy becomes the volume on its node. The volume must be closed, unless it is new. */
@@ -39,7 +41,9 @@ public record VolumeCopy(JsonNode tree) {
         /** After it has got the last changes of its source, which no pod may use. */
         LATEST,
         /** As soon as it is ready. Without a source, the node's own content of the volume will do. */
-        AS_IT_IS
+        AS_IT_IS,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** A failed attempt changes no phase. It leaves a message, and is repeated. */
@@ -51,7 +55,9 @@ public record VolumeCopy(JsonNode tree) {
         INSTALLED,
         /** The node does not have the content, and cannot get it. */
         LOST,
-        DISCARDED
+        DISCARDED,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     public static ResourceKey key(String name) {
@@ -85,8 +91,41 @@ public record VolumeCopy(JsonNode tree) {
         return ObjectMetaView.of(tree).labels().getOrDefault(ReadySnapshot.OPERATION, "");
     }
 
+    /** Whether this version knows all its values. If not, a later version has written it, and it must be left alone. */
+    public boolean isUnderstood() {
+        return unknownValue().isEmpty();
+    }
+
+    /** Says which value this version does not know; empty if it knows all. */
+    public Optional<String> unknownValue() {
+        if (purpose() == Purpose.UNKNOWN) {
+            return Optional.of(Words.unknown("spec.purpose", spec("purpose")));
+        }
+        if (knownForm().isEmpty()) {
+            return Optional.of(Words.unknown("spec.form", spec("form")));
+        }
+        if (install() == Install.UNKNOWN) {
+            return Optional.of(Words.unknown("spec.install", spec("install")));
+        }
+        if (phase() == Phase.UNKNOWN) {
+            return Optional.of(Words.unknown("status.phase", status("phase")));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a sentence about the first of these copies that must be left alone; empty if all are understood. */
+    public static Optional<String> firstUnknown(List<VolumeCopy> copies) {
+        for (VolumeCopy copy : copies) {
+            Optional<String> unknown = copy.unknownValue();
+            if (unknown.isPresent()) {
+                return Optional.of("the VolumeCopy " + copy.name() + " is left alone, because " + unknown.get());
+            }
+        }
+        return Optional.empty();
+    }
+
     public Purpose purpose() {
-        return Words.read(Purpose.class, spec("purpose")).orElse(Purpose.SNAPSHOT);
+        return Words.read(spec("purpose"), Purpose.SNAPSHOT, Purpose.UNKNOWN);
     }
 
     public String node() {
@@ -102,12 +141,19 @@ public record VolumeCopy(JsonNode tree) {
         return spec("claim");
     }
 
+    /** @throws IllegalStateException if this version does not know the form; see {@link #isUnderstood} */
     public VolumeForm form() {
-        return Words.read(VolumeForm.class, spec("form")).orElse(VolumeForm.FILE_SYSTEM);
+        return knownForm().orElseThrow(() -> new IllegalStateException(Words.unknown("spec.form", spec("form"))));
+    }
+
+    private Optional<VolumeForm> knownForm() {
+        return spec("form").isEmpty()
+                ? Optional.of(VolumeForm.FILE_SYSTEM)
+                : Words.read(VolumeForm.class, spec("form"));
     }
 
     public Install install() {
-        return Words.read(Install.class, spec("install")).orElse(Install.NOT_YET);
+        return Words.read(spec("install"), Install.NOT_YET, Install.UNKNOWN);
     }
 
     public String sourceNode() {
@@ -171,7 +217,7 @@ public record VolumeCopy(JsonNode tree) {
     }
 
     public Phase phase() {
-        return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
+        return Words.read(status("phase"), Phase.PENDING, Phase.UNKNOWN);
     }
 
     /** The cause of the last attempt's failure; empty if it has succeeded. */

@@ -20,4 +20,17 @@ public final class Words {
                 .filter(constant -> of(constant).equals(text))
                 .findFirst();
     }
+
+    /** Reads a field that may be absent. A word that this version does not know must not pass for an absent one. */
+    public static <E extends Enum<E>> E read(String text, E ifAbsent, E ifUnknown) {
+        if (text.isEmpty()) {
+            return ifAbsent;
+        }
+        return read(ifAbsent.getDeclaringClass(), text).orElse(ifUnknown);
+    }
+
+    /** Returns the end of a sentence that says why an object is left alone. */
+    public static String unknown(String field, String text) {
+        return "this version of Troupe does not know the value \"" + text + "\" of " + field;
+    }
 }

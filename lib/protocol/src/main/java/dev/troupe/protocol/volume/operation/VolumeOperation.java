@@ -13,6 +13,7 @@ import dev.troupe.protocol.volume.copy.Words;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -38,7 +39,9 @@ public record VolumeOperation(StoredObject object) {
         MOVE,
         REVERT,
         PROMOTE,
-        RESTORE
+        RESTORE,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** The steps, in their order. */
@@ -52,7 +55,9 @@ public record VolumeOperation(StoredObject object) {
         /** The volume has moved, and its old node keeps it until a pod has started. */
         STARTING,
         SUCCEEDED,
-        FAILED
+        FAILED,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** A new object, to whose spec the caller may add. */
@@ -93,8 +98,20 @@ public record VolumeOperation(StoredObject object) {
                 : name(prefix, uid);
     }
 
+    /** Returns a sentence if it has a value that this version does not know. It must then be left alone. */
+    public Optional<String> unknownValue() {
+        String start = "the VolumeOperation " + object.key().name() + " is left alone, because ";
+        if (type() == Type.UNKNOWN) {
+            return Optional.of(start + Words.unknown("spec.type", spec("type")));
+        }
+        if (phase() == Phase.UNKNOWN) {
+            return Optional.of(start + Words.unknown("status.phase", status("phase")));
+        }
+        return Optional.empty();
+    }
+
     public Type type() {
-        return Words.read(Type.class, spec("type")).orElseThrow();
+        return Words.read(Type.class, spec("type")).orElse(Type.UNKNOWN);
     }
 
     public ResourceKey claim() {
@@ -130,7 +147,7 @@ public record VolumeOperation(StoredObject object) {
     }
 
     public Phase phase() {
-        return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
+        return Words.read(status("phase"), Phase.PENDING, Phase.UNKNOWN);
     }
 
     public boolean isFinished() {
