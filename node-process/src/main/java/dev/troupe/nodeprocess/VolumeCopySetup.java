@@ -69,8 +69,11 @@ record VolumeCopySetup(
         copies.offerRoom();
         traffic.answerWith(copies.sender());
         api.feed()
-                .subscribe(FeedFilter.of(Resources.VOLUME_COPIES).onNode(node), 0, _ -> threads.execute(copies::look));
-        system.scheduler().scheduleWithFixedDelay(LOOK, LOOK, copies::look, system.executionContext());
+                .subscribe(
+                        FeedFilter.of(Resources.VOLUME_COPIES).onNode(node),
+                        0,
+                        _ -> threads.execute(copies::reconcile));
+        system.scheduler().scheduleWithFixedDelay(LOOK, LOOK, copies::reconcile, system.executionContext());
         system.scheduler()
                 .scheduleWithFixedDelay(
                         TIDYING, TIDYING, () -> threads.execute(copies::tidy), system.executionContext());

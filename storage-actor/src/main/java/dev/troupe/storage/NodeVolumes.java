@@ -261,8 +261,8 @@ public final class NodeVolumes implements VolumeManager {
     }
 
     @Override
-    public Optional<byte[]> readFile(Path volume, String path, int mostBytes) throws IOException {
-        return VolumeFiles.read(mounts, volume, path, mostBytes);
+    public Optional<byte[]> readFile(Path volume, String path, int maxBytes) throws IOException {
+        return VolumeFiles.read(mounts, volume, path, maxBytes);
     }
 
     private Path mountPart(VolumePart part) {

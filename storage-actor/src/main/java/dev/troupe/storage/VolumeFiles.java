@@ -24,9 +24,9 @@ final class VolumeFiles {
     /**
      * The content of a file; empty if there is none.
      *
-     * @throws IOException if it is no regular file, or larger than {@code mostBytes}
+     * @throws IOException if it is no regular file, or larger than {@code maxBytes}
      */
-    static Optional<byte[]> read(Mounts mounts, Path volume, String path, int mostBytes) throws IOException {
+    static Optional<byte[]> read(Mounts mounts, Path volume, String path, int maxBytes) throws IOException {
         Deque<OpenFile> open = new ArrayDeque<>();
         try {
             open.push(mounts.open(volume.toRealPath()));
@@ -36,9 +36,9 @@ final class VolumeFiles {
             if (!Files.isRegularFile(open.element().path())) {
                 throw new IOException("not a regular file");
             }
-            byte[] content = open.element().read(mostBytes + 1);
-            if (content.length > mostBytes) {
-                throw new IOException("larger than " + mostBytes + " bytes");
+            byte[] content = open.element().read(maxBytes + 1);
+            if (content.length > maxBytes) {
+                throw new IOException("larger than " + maxBytes + " bytes");
             }
             return Optional.of(content);
         } finally {

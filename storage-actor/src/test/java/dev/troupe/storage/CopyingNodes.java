@@ -165,7 +165,7 @@ final class CopyingNodes implements AutoCloseable {
 
     VolumeCopy attempt(String name) {
         clock.advance(Duration.ofMinutes(1));
-        on(copy(name).node()).copies().look();
+        on(copy(name).node()).copies().reconcile();
         return copy(name);
     }
 

@@ -232,7 +232,7 @@ class ITDatabaseCopies {
         nodes.clock.advance(first.pause().multipliedBy(100));
         nodes.restart("n1", 0);
         nodes.restart("n2", 0);
-        nodes.on("n2").copies().look();
+        nodes.on("n2").copies().reconcile();
         assertThat(nodes.copy("standby").contentTime()).isEqualTo(first.contentTime());
         assertThat(nodes.copy("standby").message()).contains("holds the writes of default/data");
 

@@ -260,7 +260,7 @@ public final class ArchiveWriter {
 
     private void shipConfiguration() throws IOException {
         Shipped before = configuration;
-        ConfigurationFolder folder = ConfigurationFolder.look(settings);
+        ConfigurationFolder folder = ConfigurationFolder.scan(settings);
         // A node.conf that is away for a moment must not leave the newest backup without a configuration.
         if (folder.files().containsKey(ClusterFiles.NODE_CONF)
                 && (before == null
@@ -280,7 +280,7 @@ public final class ArchiveWriter {
         fullBackup.lock();
         try {
             Instant begin = now();
-            ConfigurationFolder folder = ConfigurationFolder.look(settings);
+            ConfigurationFolder folder = ConfigurationFolder.scan(settings);
             ClusterFiles files = ClusterFiles.read(settings.node(), folder);
             BackupFile full = archive.addFull(
                     spool, begin, files, out -> Optional.of(new BackupFile(begin, 0, journal.writeAll(out, begin))));

@@ -27,7 +27,7 @@ public final class Backups {
     public static final String ROLE = "backup-place";
 
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Backups.class), "backups");
-    private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+    private static final Duration CHECK_EVERY = Duration.ofMinutes(1);
     private static final Duration INSPECT_EVERY = Duration.ofMinutes(5);
 
     /** A node that starts has more urgent work. */
@@ -63,7 +63,7 @@ public final class Backups {
             return local.backUpIfDue();
         };
         Runnable stop = new BackupTask(BackupReport.LOCAL, node, folder.toString(), attempt, context)
-                .start(atMostTheInterval(FIRST_LOCAL), atMostTheInterval(LOOK_EVERY));
+                .start(atMostTheInterval(FIRST_LOCAL), atMostTheInterval(CHECK_EVERY));
         end.whenComplete((_, _) -> stop.run());
     }
 
@@ -72,10 +72,10 @@ public final class Backups {
         return Behaviors.setup(_ -> {
             BackupPlace place = settings.place().orElseThrow();
             Shipment shipment = new Shipment(place);
-            Duration look = atMostTheInterval(LOOK_EVERY);
+            Duration check = atMostTheInterval(CHECK_EVERY);
             List<Runnable> stops = List.of(
                     task(BackupReport.CHANGES, place, shipment::ship).start(Duration.ZERO, settings.shipEvery()),
-                    task(BackupReport.FULL, place, new FullBackups(shipment)).start(settings.shipEvery(), look));
+                    task(BackupReport.FULL, place, new FullBackups(shipment)).start(settings.shipEvery(), check));
             Runnable stop = () -> stops.forEach(Runnable::run);
             return Behaviors.receive(Object.class)
                     .onSignal(PostStop.class, _ -> stopped(stop))

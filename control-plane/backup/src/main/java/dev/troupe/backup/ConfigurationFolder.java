@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One look at {@code /etc/troupe}, without reading the files. Each map is by the path below the folder.
+ * One scan of {@code /etc/troupe}, without reading the files. Each map is by the path below the folder.
  *
  * @param files also those behind links
  * @param links their targets
@@ -35,7 +35,7 @@ record ConfigurationFolder(
     record Stamp(long bytes, Instant modified) {}
 
     /** A local cluster's is empty, because {@code troupe up} writes its configuration. */
-    static ConfigurationFolder look(BackupSettings settings) {
+    static ConfigurationFolder scan(BackupSettings settings) {
         BackupSettings.Node node = settings.node();
         Path root = node.pki().resolveSibling("");
         ConfigurationFolder folder = new ConfigurationFolder(root, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());

@@ -132,8 +132,8 @@ public final class LinuxMounts implements Mounts {
         }
 
         @Override
-        public byte[] read(int mostBytes) throws IOException {
-            return descriptor.read(mostBytes);
+        public byte[] read(int maxBytes) throws IOException {
+            return descriptor.read(maxBytes);
         }
 
         @Override

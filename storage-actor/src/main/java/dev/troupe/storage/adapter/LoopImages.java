@@ -25,7 +25,7 @@ public final class LoopImages implements VolumeImages {
     /** How long a device may stay after its last mount. */
     private static final long RELEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** Their time grows with the size and the number of files, and a tool that is killed may leave a damaged file system. */
     static final Duration NO_LIMIT = Duration.ofMillis(Long.MAX_VALUE);
@@ -265,7 +265,7 @@ public final class LoopImages implements VolumeImages {
                 throw new IOException("cannot change " + image + ": its device " + device.get()
                         + " is still in use, perhaps by a process with mounts of its own");
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

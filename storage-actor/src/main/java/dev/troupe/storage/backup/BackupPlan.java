@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the next write for the backups of one volume.
  *
- * <p>After {@code init --from-backup}, a volume whose order for backups is older than the restoration gets
+ * <p>After {@code init --from-backup}, a volume whose VolumeCopy for backups is older than the restoration gets
  * {@link VolumeHome#IN_DOUBT}. It has no backups until {@link RecoveryPlan} ends that mark.
  *
  * @param subject null if the volume is gone or has no claim
@@ -46,7 +46,7 @@ record BackupPlan(
         long head,
         long restored,
         Instant now) {
-    /** For a malformed annotation, if neither an order nor the class has an interval. */
+    /** For a malformed annotation, if neither a VolumeCopy nor the class has an interval. */
     private static final Duration FALLBACK_INTERVAL = Duration.ofDays(1);
 
     private static final Pattern NAME = Pattern.compile("(?:backup|probe)-(\\d{1,18})-[0-9a-z]+");
@@ -96,7 +96,7 @@ record BackupPlan(
                 return Optional.of(new Write.Delete(copy));
             }
         }
-        for (VolumeCopy probe : orders(copies, Purpose.SNAPSHOT)) {
+        for (VolumeCopy probe : activeCopies(copies, Purpose.SNAPSHOT)) {
             if (isSpent(probe)) {
                 return Optional.of(discard(probe));
             }
@@ -104,12 +104,12 @@ record BackupPlan(
         return subject == null ? discardAll() : next(subject);
     }
 
-    /** The order that is in force. */
+    /** The VolumeCopy that makes the backups. */
     Optional<VolumeCopy> current() {
-        return orders(copies, Purpose.BACKUP).stream().findFirst();
+        return activeCopies(copies, Purpose.BACKUP).stream().findFirst();
     }
 
-    static List<VolumeCopy> orders(List<VolumeCopy> copies, Purpose purpose) {
+    static List<VolumeCopy> activeCopies(List<VolumeCopy> copies, Purpose purpose) {
         return copies.stream()
                 .filter(copy -> isOwn(copy) && copy.purpose() == purpose && !copy.isToBeDiscarded())
                 .sorted(Comparator.comparingLong(BackupPlan::revision).reversed())
@@ -177,7 +177,7 @@ record BackupPlan(
 
     /** Whether the volume's backups were requested before the cluster was restored, so that it must be marked as in doubt. */
     boolean needsMark(BackupSubject of) {
-        return orders(of.copies(), Purpose.BACKUP).stream().anyMatch(order -> revision(order) <= restored);
+        return activeCopies(of.copies(), Purpose.BACKUP).stream().anyMatch(backup -> revision(backup) <= restored);
     }
 
     private Optional<BackupSubject> member(String volume) {
@@ -190,7 +190,7 @@ record BackupPlan(
         return of.isInDoubt() || needsMark(of) || of.isBeingRestored();
     }
 
-    /** Empty if the volume is to have no order. */
+    /** Empty if the volume is to have no backups. */
     private Optional<Duration> interval(BackupSubject of) {
         if (isSuspended(of)) {
             return Optional.empty();
@@ -200,7 +200,7 @@ record BackupPlan(
             return policy.backup();
         }
         // A malformed annotation or a missing class must not end the backups.
-        Optional<VolumeCopy> existing = of.order(Purpose.BACKUP);
+        Optional<VolumeCopy> existing = of.activeCopy(Purpose.BACKUP);
         if (existing.isPresent()) {
             return Optional.of(existing.get().interval());
         }
@@ -212,38 +212,38 @@ record BackupPlan(
     }
 
     private Optional<Write> follow(BackupSubject bound, CopyUnit unit) {
-        List<VolumeCopy> orders = orders(copies, Purpose.BACKUP);
-        if (orders.size() > 1) {
-            return Optional.of(discard(orders.getLast()));
+        List<VolumeCopy> backups = activeCopies(copies, Purpose.BACKUP);
+        if (backups.size() > 1) {
+            return Optional.of(discard(backups.getLast()));
         }
         BackupNode home = home(bound).filter(BackupNode::canCopy).orElse(null);
         if (home == null) {
             return Optional.empty();
         }
         ObjectNode spec = unit.spec(home.name(), bound.local().volumeName());
-        VolumeCopy order = current().orElse(null);
+        VolumeCopy backup = current().orElse(null);
         BackupNode node = archiveFor(home, unit).orElse(null);
         // While the volume's node is away, another node could do no better, and the last backup's time would be lost.
-        if (node != null && (order == null || (home.isReady() && !isWellPlaced(order, node, bound)))) {
+        if (node != null && (backup == null || (home.isReady() && !isWellPlaced(backup, node, bound)))) {
             ObjectNode copy = draft("backup", Purpose.BACKUP, node, bound);
             Json.child(copy, "spec").setAll(spec.removeNulls());
             return Optional.of(create(copy));
         }
-        return order == null || unit.isFollowedBy(order, home.name())
+        return backup == null || unit.isFollowedBy(backup, home.name())
                 ? Optional.empty()
-                : Optional.of(patch(order, spec));
+                : Optional.of(patch(backup, spec));
     }
 
-    private static boolean isWellPlaced(VolumeCopy order, BackupNode node, BackupSubject bound) {
+    private static boolean isWellPlaced(VolumeCopy backup, BackupNode node, BackupSubject bound) {
         ResourceKey claim = bound.local().claim().key();
-        return order.node().equals(node.name()) && order.claim().equals(claim.namespace() + '/' + claim.name());
+        return backup.node().equals(node.name()) && backup.claim().equals(claim.namespace() + '/' + claim.name());
     }
 
-    /** A new order copies the volume at once. So orders stay where they are, unless the volume moves to a node with a target. */
+    /** A new VolumeCopy makes a backup at once. So backups stay where they are, unless the volume moves to a node with a target. */
     private Optional<BackupNode> archiveFor(BackupNode home, CopyUnit unit) {
         for (String volume : unit.volumes()) {
             VolumeCopy existing =
-                    member(volume).orElseThrow().order(Purpose.BACKUP).orElse(null);
+                    member(volume).orElseThrow().activeCopy(Purpose.BACKUP).orElse(null);
             if (existing == null) {
                 continue;
             }

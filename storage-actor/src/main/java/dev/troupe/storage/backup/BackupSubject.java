@@ -33,9 +33,9 @@ record BackupSubject(
         return volume().metadata().annotation(VolumeHome.IN_DOUBT);
     }
 
-    /** The order of this controller that is in force. */
-    Optional<VolumeCopy> order(Purpose purpose) {
-        return BackupPlan.orders(copies, purpose).stream().findFirst();
+    /** The newest VolumeCopy of this purpose that the controller has created and not discarded. */
+    Optional<VolumeCopy> activeCopy(Purpose purpose) {
+        return BackupPlan.activeCopies(copies, purpose).stream().findFirst();
     }
 
     /** The Restore or Promote that is under way, or that the recovery has requested. */

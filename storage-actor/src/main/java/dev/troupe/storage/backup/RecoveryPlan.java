@@ -55,7 +55,7 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
     }
 
     private Content content(BackupSubject volume) {
-        Phase answer = volume.order(Purpose.FORMER).map(VolumeCopy::phase).orElse(Phase.PENDING);
+        Phase answer = volume.activeCopy(Purpose.FORMER).map(VolumeCopy::phase).orElse(Phase.PENDING);
         if (answer == Phase.READY) {
             return Content.PRESENT;
         }
@@ -76,7 +76,7 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
     private Optional<Write> askOwnNode() {
         BackupNode home = plan.home(subject).orElseThrow();
-        if (subject.order(Purpose.FORMER).isEmpty()) {
+        if (subject.activeCopy(Purpose.FORMER).isEmpty()) {
             return Optional.of(BackupPlan.create(plan.draft("probe", Purpose.FORMER, home, subject)));
         }
         if (!home.isReady()) {
@@ -147,11 +147,11 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
         boolean hasBackupTarget = plan.nodes().values().stream().anyMatch(BackupNode::hasArchive);
         if (hasBackupTarget) {
-            if (subject.order(Purpose.SNAPSHOT).isEmpty()) {
+            if (subject.activeCopy(Purpose.SNAPSHOT).isEmpty()) {
                 return askForLatestBackup();
             }
             for (BackupSubject volume : lost) {
-                Optional<VolumeCopy> probe = volume.order(Purpose.SNAPSHOT);
+                Optional<VolumeCopy> probe = volume.activeCopy(Purpose.SNAPSHOT);
                 if (probe.isEmpty() || !isAnswered(probe.get())) {
                     return awaitBackupTime(probe.map(VolumeCopy::message).orElse(""));
                 }
@@ -192,7 +192,8 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
     /** The node of the newest ready standby copy; empty if there is none, or if the latest backup is newer. */
     private Optional<String> nodeOfNewerStandby(BackupSubject volume) {
-        Instant backup = volume.order(Purpose.SNAPSHOT).map(RecoveryPlan::time).orElse(Instant.MIN);
+        Instant backup =
+                volume.activeCopy(Purpose.SNAPSHOT).map(RecoveryPlan::time).orElse(Instant.MIN);
         return standbys(volume).stream()
                 .filter(copy -> copy.phase() == Phase.READY && !time(copy).isBefore(backup))
                 .max(Comparator.comparing(RecoveryPlan::time))

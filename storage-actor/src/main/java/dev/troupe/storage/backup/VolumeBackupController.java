@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Executes the {@link BackupPlan} of each local volume, and warns of old backups and pauses. A key is the name of a PersistentVolume. */
 public final class VolumeBackupController implements Reconciler<String> {
     private static final String COMPONENT = "volume-backup-controller";
-    private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+    private static final Duration RECHECK = Duration.ofMinutes(1);
     private static final Duration WARN_EVERY = Duration.ofMinutes(30);
 
     private final Controller.Context context;
@@ -123,7 +123,7 @@ public final class VolumeBackupController implements Reconciler<String> {
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(String volume) {
-        // The feed is never behind the copies, so the mark of a volume is seen with the end of its order.
+        // The feed is never behind the copies, so the mark of a volume is seen with the end of its backups.
         BackupSubject subject = subject(Optional.ofNullable(volumes.get(volume))
                 .flatMap(known -> context.feed().find(known.object().key()))
                 .map(Volume::of)
@@ -151,10 +151,10 @@ public final class VolumeBackupController implements Reconciler<String> {
             return execute(write.get(), subject);
         }
         if (subject != null && nodes.values().stream().anyMatch(BackupNode::hasArchive)) {
-            plan.current().filter(order -> order.isTooOld(now)).ifPresent(order -> warnOfAge(subject, order));
+            plan.current().filter(backup -> backup.isTooOld(now)).ifPresent(backup -> warnOfAge(subject, backup));
         }
         return CompletableFuture.completedFuture(
-                ReconcileResult.again(plan.copies().isEmpty() ? null : LOOK_EVERY));
+                ReconcileResult.again(plan.copies().isEmpty() ? null : RECHECK));
     }
 
     private List<VolumeCopy> copies(String volume) {
@@ -210,7 +210,7 @@ public final class VolumeBackupController implements Reconciler<String> {
                         Json.object().set("status", Json.object().putNull("message"))));
             case Write.Wait(var cause) -> {
                 warn(Objects.requireNonNull(subject), "RecoveryWaits", cause, "the recovery waits, because " + cause);
-                yield CompletableFuture.completedFuture(ReconcileResult.again(LOOK_EVERY));
+                yield CompletableFuture.completedFuture(ReconcileResult.again(RECHECK));
             }
         };
     }
@@ -225,12 +225,12 @@ public final class VolumeBackupController implements Reconciler<String> {
         }
     }
 
-    private void warnOfAge(BackupSubject subject, VolumeCopy order) {
-        String age = order.contentTime()
+    private void warnOfAge(BackupSubject subject, VolumeCopy backup) {
+        String age = backup.contentTime()
                 .map(time -> "the volume's last backup is from " + time)
-                .orElse("node " + order.node() + " has made no backup of the volume yet");
-        BackupNode node = nodes.get(order.node());
-        String cause = node != null && node.isReady() ? order.message() : "node " + order.node() + " is not ready";
+                .orElse("node " + backup.node() + " has made no backup of the volume yet");
+        BackupNode node = nodes.get(backup.node());
+        String cause = node != null && node.isReady() ? backup.message() : "node " + backup.node() + " is not ready";
         warn(subject, "BackupTooOld", "", cause.isEmpty() ? age : age + ": " + cause);
     }
 }

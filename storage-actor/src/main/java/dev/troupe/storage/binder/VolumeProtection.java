@@ -39,8 +39,8 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class VolumeProtection implements Reconciler<ResourceKey> {
     private static final String RETAIN = "Retain";
 
-    /** Longer than the interval in which nodes look at their volumes. */
-    private static final Duration NODES_LOOK = Duration.ofSeconds(40);
+    /** Longer than the interval in which nodes scan their volumes. */
+    private static final Duration NODE_SCAN_TIME = Duration.ofSeconds(40);
 
     private final ObjectWriter claimWriter;
     private final ObjectWriter volumeWriter;
@@ -180,7 +180,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
                 && !Json.text(source.path("volumeAttributes"), LocalVolumes.FIRST_POLICY)
                         .equals(RETAIN);
         Instant deleted = ObjectMetaView.of(volume).deletionTimestamp();
-        return isRetained && deleted != null ? Duration.between(now, deleted.plus(NODES_LOOK)) : Duration.ZERO;
+        return isRetained && deleted != null ? Duration.between(now, deleted.plus(NODE_SCAN_TIME)) : Duration.ZERO;
     }
 
     private static CompletionStage<ReconcileResult> release(

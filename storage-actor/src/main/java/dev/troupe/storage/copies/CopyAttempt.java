@@ -65,7 +65,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
                 unit.getFirst().purpose() == Purpose.BACKUP && unit.getFirst().follows();
         return CopyPlan.of(
                 members,
-                node.orders(),
+                node.copies(),
                 usesTarget ? node.requireArchive().since() : Instant.MIN,
                 node.clock().instant());
     }
@@ -166,7 +166,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
                                         .path("spec")
                                         .equals(copy.tree().path("spec")))
                                 .isPresent())
-                && !CopyPlan.yieldsToMove(unit, node.orders());
+                && !CopyPlan.yieldsToMove(unit, node.copies());
     }
 
     void failed(Exception failure) {

@@ -134,7 +134,7 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
     }
 
     private Offered backup(String name) throws IOException {
-        VolumeCopy found = node.orders().stream()
+        VolumeCopy found = node.copies().stream()
                 .filter(order -> order.name().equals(name)
                         && !order.sourceBackup().isEmpty()
                         && order.contentTime().isPresent())

@@ -183,7 +183,7 @@ final class CopyReceiver {
 
     /** The newest other copy of the same volume on this node, even if it is incomplete. */
     private Base earlier(VolumeCopy copy) throws IOException {
-        VolumeCopy other = node.orders().stream()
+        VolumeCopy other = node.copies().stream()
                 .filter(each -> each.volume().equals(copy.volume())
                         && !each.name().equals(copy.name())
                         && each.isUnderstood()

@@ -23,7 +23,7 @@ final class IncomingBlocks implements VolumeBlocks {
     /** An answer stays below 1 MiB. Larger ones outlive the young generation, and keep the node busy with full collections. */
     private static final int BATCH = 15;
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
     private static final long OF_ZEROS = Blocks.checksum(new byte[BLOCK_BYTES]);
 
     /** Follows the transfers of a unit. */
@@ -53,7 +53,7 @@ final class IncomingBlocks implements VolumeBlocks {
             while (true) {
                 progress.check();
                 try {
-                    return answer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                    return answer.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException notYet) {
                     // The exchange has a time limit of its own.
                 } catch (ExecutionException e) {

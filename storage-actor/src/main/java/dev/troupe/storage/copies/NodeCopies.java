@@ -38,10 +38,10 @@ public final class NodeCopies {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCopies.class);
 
     /**
-     * @param name of this node
-     * @param archive empty unless it has a backup target
+     * @param name the name of this node
+     * @param archive the backup target of this node; empty if it has none
      * @param bytesPerSecond how fast it receives, in all transfers together
-     * @param threads for work that blocks
+     * @param threads the threads for work that blocks
      */
     public record Parts(
             String name,
@@ -56,9 +56,9 @@ public final class NodeCopies {
             ChangeFeed feed,
             InstantSource clock,
             Executor threads) {
-        List<VolumeCopy> orders() {
+        List<VolumeCopy> copies() {
             return feed.list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name)).objects().stream()
-                    .map(order -> new VolumeCopy(order.view()))
+                    .map(object -> new VolumeCopy(object.view()))
                     .toList();
         }
 
@@ -93,11 +93,11 @@ public final class NodeCopies {
     }
 
     /** Starts what is due. Call it after each change of a VolumeCopy, and every second. Does not block. */
-    public synchronized void look() {
-        List<VolumeCopy> copies = node.orders();
+    public synchronized void reconcile() {
+        List<VolumeCopy> copies = node.copies();
         warnOfUnknownValues(copies);
         agenda.begin(copies, node.clock().instant())
-                .forEach(unit -> node.threads().execute(() -> attempt(unit)));
+                .forEach(group -> node.threads().execute(() -> attempt(group)));
     }
 
     private void warnOfUnknownValues(List<VolumeCopy> copies) {
@@ -109,21 +109,21 @@ public final class NodeCopies {
         warnings = current;
     }
 
-    /** The view may lack this node's own last report, so the orders are read from the API. A changed one comes with the view. */
+    /** The view may lack this node's own last report, so the copies are read from the API. A changed one comes with the view. */
     private void attempt(List<VolumeCopy> seen) {
         Instant due = null;
         CopyAttempt attempt = new CopyAttempt(node, files, receiver, seen);
         try {
-            List<VolumeCopy> unit = seen.stream()
+            List<VolumeCopy> group = seen.stream()
                     .map(copy -> new VolumeCopy(node.objects()
                             .get(VolumeCopy.key(copy.name()))
                             .toCompletableFuture()
                             .join()
                             .view()))
                     .toList();
-            boolean isUnderstood = unit.stream().allMatch(VolumeCopy::isUnderstood);
-            if (isUnderstood && CopyAgenda.specs(unit).equals(CopyAgenda.specs(seen))) {
-                attempt = new CopyAttempt(node, files, receiver, unit);
+            boolean isUnderstood = group.stream().allMatch(VolumeCopy::isUnderstood);
+            if (isUnderstood && CopyAgenda.specs(group).equals(CopyAgenda.specs(seen))) {
+                attempt = new CopyAttempt(node, files, receiver, group);
                 due = attempt.execute(attempt.plan());
             }
         } catch (IOException | RuntimeException e) {
@@ -133,11 +133,11 @@ public final class NodeCopies {
         }
     }
 
-    private synchronized void ended(List<VolumeCopy> unit, @Nullable Instant due) {
+    private synchronized void ended(List<VolumeCopy> group, @Nullable Instant due) {
         if (due == null) {
-            agenda.failed(unit, node.clock().instant());
+            agenda.failed(group, node.clock().instant());
         } else {
-            agenda.succeeded(unit, due);
+            agenda.succeeded(group, due);
         }
     }
 
@@ -214,7 +214,7 @@ public final class NodeCopies {
 
     private void giveUpTransfers() throws IOException {
         giveUpVersions(Expendable.TRANSFERS);
-        for (VolumeCopy copy : node.orders()) {
+        for (VolumeCopy copy : node.copies()) {
             if (copy.isUnderstood() && files.canDelete(copy)) {
                 deleteDraft(copy);
             }
@@ -222,61 +222,61 @@ public final class NodeCopies {
     }
 
     private void giveUpStandbyCopies() throws IOException {
-        for (List<VolumeCopy> unit : CopyAgenda.units(node.orders())) {
-            if (CopyEviction.isRenewable(unit)
-                    && canDelete(unit)
+        for (List<VolumeCopy> group : CopyAgenda.groups(node.copies())) {
+            if (CopyEviction.isRenewable(group)
+                    && canDelete(group)
                     && !node.pool().hasRoom(0)
-                    && reserve(unit)) {
-                giveUpStandby(unit);
+                    && reserve(group)) {
+                giveUpStandby(group);
                 releaseSpace();
             }
         }
     }
 
-    private void giveUpStandby(List<VolumeCopy> unit) {
+    private void giveUpStandby(List<VolumeCopy> group) {
         try {
-            receiver.requireSource(unit, new CopyAttempt(node, files, receiver, unit));
-            giveUp(unit);
+            receiver.requireSource(group, new CopyAttempt(node, files, receiver, group));
+            giveUp(group);
         } catch (IOException | CompletionException e) {
             LOG.warn(
                     "the standby copy of {} stays on this full disk: {}",
-                    unit.getFirst().claim(),
+                    group.getFirst().claim(),
                     Failures.text(e));
         } finally {
-            ended(unit, null);
+            ended(group, null);
         }
     }
 
     private void giveUpScheduledSnapshots() throws IOException {
-        List<VolumeCopy> orders = new ArrayList<>(node.orders());
+        List<VolumeCopy> copies = new ArrayList<>(node.copies());
         while (!node.pool().hasRoom(0)) {
-            List<VolumeCopy> unit = CopyEviction.oldestScheduledSnapshots(orders);
-            if (!orders.removeAll(unit)) {
+            List<VolumeCopy> group = CopyEviction.oldestScheduledSnapshots(copies);
+            if (!copies.removeAll(group)) {
                 return;
             }
-            if (canDelete(unit)) {
-                giveUp(unit);
+            if (canDelete(group)) {
+                giveUp(group);
                 releaseSpace();
             }
         }
     }
 
     /** A copy in a failed pool would be reported as lost, and free nothing. */
-    private boolean canDelete(List<VolumeCopy> unit) {
-        return unit.stream().allMatch(files::canDelete);
+    private boolean canDelete(List<VolumeCopy> group) {
+        return group.stream().allMatch(files::canDelete);
     }
 
-    private void giveUp(List<VolumeCopy> unit) throws IOException {
+    private void giveUp(List<VolumeCopy> group) throws IOException {
         try {
-            new CopyAttempt(node, files, receiver, unit).execute(CopyPlan.giveUp(unit));
+            new CopyAttempt(node, files, receiver, group).execute(CopyPlan.giveUp(group));
         } catch (CompletionException e) {
-            LOG.warn("cannot report yet that {} gives way: {}", unit.getFirst().name(), Failures.text(e));
-            for (VolumeCopy copy : unit) {
+            LOG.warn("cannot report yet that {} gives way: {}", group.getFirst().name(), Failures.text(e));
+            for (VolumeCopy copy : group) {
                 files.delete(copy); // the pods need the room also while the API is away
             }
-            lookAgain();
+            makeAllDue();
         }
-        unit.forEach(copy ->
+        group.forEach(copy ->
                 LOG.warn("deleted the copy {} of the claim {}: the disk is nearly full", copy.name(), copy.claim()));
     }
 
@@ -293,12 +293,12 @@ public final class NodeCopies {
         }
     }
 
-    private synchronized void lookAgain() {
+    private synchronized void makeAllDue() {
         agenda.makeAllDue();
     }
 
-    private synchronized boolean reserve(List<VolumeCopy> unit) {
-        return agenda.reserve(unit);
+    private synchronized boolean reserve(List<VolumeCopy> group) {
+        return agenda.reserve(group);
     }
 
     /** A pool gives the space of deleted files back only slowly, unless it is asked. */

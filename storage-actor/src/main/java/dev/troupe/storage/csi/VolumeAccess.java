@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Waits for what the control plane must have done, or must know, before this node mounts a volume. */
 final class VolumeAccess {
-    private static final BackOff LOOKS = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(2));
+    private static final BackOff POLLS = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
     /** The code of gRPC. */
     private static final int RESOURCE_EXHAUSTED = 8;
@@ -132,7 +132,7 @@ final class VolumeAccess {
 
     private void await(Obstacle obstacle) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
-        Duration pause = LOOKS.first();
+        Duration pause = POLLS.first();
         for (String why = obstacle.find(); !why.isEmpty(); why = obstacle.find()) {
             if (System.nanoTime() - end > 0) {
                 throw new IOException(why);
@@ -143,7 +143,7 @@ final class VolumeAccess {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", e);
             }
-            pause = LOOKS.next(pause);
+            pause = POLLS.next(pause);
         }
     }
 }

@@ -26,7 +26,7 @@ sealed interface NextStep {
 
     record Delete(StoredObject object) implements NextStep {}
 
-    /** Records an event, and looks again later. */
+    /** Records an event, and checks again later. */
     record Warn(StoredObject regarding, String reason, String message) implements NextStep {}
 
     /** @param time null until something changes */

@@ -47,7 +47,7 @@ public interface Mounts {
         Path path();
 
         /** The first bytes of a regular file. Fails, and does not wait, if a process has a lease on it. */
-        byte[] read(int mostBytes) throws IOException;
+        byte[] read(int maxBytes) throws IOException;
 
         @Override
         void close();

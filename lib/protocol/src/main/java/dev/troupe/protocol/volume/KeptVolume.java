@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * A local volume whose claim is deleted, and whose content stays for a time.
  *
- * @param claim the deleted one
- * @param namespaceUid of the namespace whose claims may get it; empty if none may
+ * @param claim the claim that was deleted
+ * @param namespaceUid the uid of the namespace whose claims may get it; empty if none may
  */
 public record KeptVolume(
         Volume volume, Volume.ClaimReference claim, String namespaceUid, Instant since, Instant until) {

@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 /**
  * The content of a local volume that has no PersistentVolume. Its node lists it in an annotation of its Node object.
  *
- * @param name that the PersistentVolume had
- * @param path of its folder, or of the file with its file system, on the node
+ * @param name the name that the PersistentVolume had
+ * @param path the path of its folder, or of the file with its file system, on the node
  */
 public record OrphanedVolume(String name, String path) {
     /** The annotation. Each line has a name, a space and a path. */
     public static final String KEY = "local.troupe.dev/orphaned-volumes";
 
-    /** Those of a Node. */
+    /** Returns the orphaned volumes that a Node lists. */
     public static List<OrphanedVolume> of(JsonNode node) {
         return ObjectMetaView.of(node)
                 .annotation(KEY)

@@ -37,9 +37,9 @@ public interface VolumeManager {
      * container. Empty if there is no such file, as in all volumes that are only simulated.
      *
      * @param volume a path from {@link #mount}
-     * @throws IOException if it is no regular file, or larger than {@code mostBytes}
+     * @throws IOException if it is no regular file, or larger than {@code maxBytes}
      */
-    default Optional<byte[]> readFile(Path volume, String path, int mostBytes) throws IOException {
+    default Optional<byte[]> readFile(Path volume, String path, int maxBytes) throws IOException {
         return Optional.empty();
     }
 

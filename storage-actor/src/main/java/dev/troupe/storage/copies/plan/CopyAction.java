@@ -6,19 +6,19 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.Words;
 import java.util.List;
 
-/** One step of a {@link CopyPlan}. Those with a unit add what they have found to the next {@link Report} of each member. */
+/** One step of a {@link CopyPlan}. Those with a group add what they have found to the next {@link Report} of each member. */
 public sealed interface CopyAction {
 
     /** Gives all copies a new version of one instant, or none of them. */
-    record Refresh(List<VolumeCopy> unit) implements CopyAction {}
+    record Refresh(List<VolumeCopy> group) implements CopyAction {}
 
     /** Streams the volumes, as they are at one instant, to the backup target. */
-    record BackUp(List<VolumeCopy> unit) implements CopyAction {}
+    record BackUp(List<VolumeCopy> group) implements CopyAction {}
 
-    /** Looks up the backups that the orders name. They are streamed to whoever copies from these orders. */
-    record FindBackups(List<VolumeCopy> unit) implements CopyAction {}
+    /** Looks up the backups that the copies name. They are streamed to whoever copies from these copies. */
+    record FindBackups(List<VolumeCopy> group) implements CopyAction {}
 
-    /** Makes the copy the volume. It fails unless the order is unchanged, and the volume is closed and unused. */
+    /** Makes the copy the volume. It fails unless the VolumeCopy is unchanged, and the volume is closed and unused. */
     record InstallVolume(VolumeCopy copy) implements CopyAction {}
 
     /** Deletes the volume's content unless its PersistentVolume names this node. */

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Which units of a node's orders have their turn. No order is in two attempts at once. For one thread. */
+/** Decides which groups of a node's VolumeCopies have their turn. No copy is in two attempts at once. For one thread. */
 public final class CopyAgenda {
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
@@ -56,81 +56,81 @@ public final class CopyAgenda {
 
     /**
      * @param failures how many attempts in a row have failed
-     * @param orders as they were before the last attempt
+     * @param copies as they were before the last attempt
      */
-    private record Known(Instant due, int failures, List<VolumeCopy> orders) {}
+    private record Known(Instant due, int failures, List<VolumeCopy> copies) {}
 
-    /** By the specs of a unit's members, so that a change makes it due. */
+    /** By the specs of a group's members, so that a change makes it due. */
     private final Map<Map<String, JsonNode>, Known> known = new HashMap<>();
 
     private final Map<Set<String>, Lane> running = new HashMap<>();
-    private Instant lastLook = Instant.MIN;
+    private Instant lastPass = Instant.MIN;
 
     /**
      * A copy that is discarded or installed leaves its group, which then waits. A group with a member that this version does not
      * understand is left out, so that the node does nothing to it.
      */
-    public static List<List<VolumeCopy>> units(List<VolumeCopy> orders) {
-        Map<String, List<VolumeCopy>> units = new TreeMap<>();
-        for (VolumeCopy copy : orders) {
+    public static List<List<VolumeCopy>> groups(List<VolumeCopy> copies) {
+        Map<String, List<VolumeCopy>> groups = new TreeMap<>();
+        for (VolumeCopy copy : copies) {
             boolean isAlone = copy.unit().isEmpty() || copy.isToBeDiscarded() || copy.install() != Install.NOT_YET;
             String key = isAlone ? copy.name() : copy.purpose() + "/" + copy.sourceNode() + "/" + copy.unit();
-            units.computeIfAbsent(key, _ -> new ArrayList<>()).add(copy);
+            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(copy);
         }
-        return units.values().stream()
+        return groups.values().stream()
                 .filter(group -> group.stream().allMatch(VolumeCopy::isUnderstood))
                 .toList();
     }
 
-    /** By the names of the orders. */
-    public static Map<String, JsonNode> specs(List<VolumeCopy> unit) {
-        return unit.stream()
+    /** By the names of the copies. */
+    public static Map<String, JsonNode> specs(List<VolumeCopy> group) {
+        return group.stream()
                 .collect(Collectors.toMap(VolumeCopy::name, copy -> copy.tree().path("spec")));
     }
 
-    /** The units for which an attempt begins now. Those that have waited longest come first. */
-    public List<List<VolumeCopy>> begin(List<VolumeCopy> orders, Instant now) {
-        List<List<VolumeCopy>> units = units(orders);
-        known.keySet().retainAll(units.stream().map(CopyAgenda::specs).collect(Collectors.toSet()));
-        if (now.isBefore(lastLook)) {
+    /** The groups for which an attempt begins now. Those that have waited longest come first. */
+    public List<List<VolumeCopy>> begin(List<VolumeCopy> copies, Instant now) {
+        List<List<VolumeCopy>> groups = groups(copies);
+        known.keySet().retainAll(groups.stream().map(CopyAgenda::specs).collect(Collectors.toSet()));
+        if (now.isBefore(lastPass)) {
             makeAllDue(); // the clock was set back
         }
-        lastLook = now;
-        Function<List<VolumeCopy>, Instant> due = unit -> due(unit, now);
+        lastPass = now;
+        Function<List<VolumeCopy>, Instant> due = group -> due(group, now);
         List<List<VolumeCopy>> begun = new ArrayList<>();
-        for (List<VolumeCopy> unit : units.stream()
+        for (List<VolumeCopy> group : groups.stream()
                 .filter(each -> !due.apply(each).isAfter(now))
                 .sorted(Comparator.comparing(due))
                 .toList()) {
-            Lane lane = Lane.of(unit.getFirst());
-            if (Collections.frequency(running.values(), lane) < lane.width && reserve(unit)) {
-                begun.add(unit);
+            Lane lane = Lane.of(group.getFirst());
+            if (Collections.frequency(running.values(), lane) < lane.width && reserve(group)) {
+                begun.add(group);
             }
         }
         return begun;
     }
 
     /**
-     * A restoration of the cluster can take a report back, even before the node has seen it. So finished orders are checked until their
+     * A restoration of the cluster can take a report back, even before the node has seen it. So finished copies are checked until their
      * status says so, and after each change of it.
      */
-    private Instant due(List<VolumeCopy> unit, Instant now) {
-        Map<String, JsonNode> specs = specs(unit);
+    private Instant due(List<VolumeCopy> group, Instant now) {
+        Map<String, JsonNode> specs = specs(group);
         Known last = known.get(specs);
         if (last == null) {
-            known.put(specs, new Known(now, 0, unit));
+            known.put(specs, new Known(now, 0, group));
             return now;
         }
         boolean isFinished = last.due().equals(Instant.MAX);
         if (!isFinished) {
             return last.due();
         }
-        boolean isConfirmed = last.orders().equals(unit) && unit.stream().allMatch(CopyAgenda::showsItsEnd);
+        boolean isConfirmed = last.copies().equals(group) && group.stream().allMatch(CopyAgenda::showsItsEnd);
         if (isConfirmed) {
             return Instant.MAX;
         }
         Instant recheck = now.plus(RECHECK);
-        known.put(specs, new Known(recheck, 0, unit));
+        known.put(specs, new Known(recheck, 0, group));
         return recheck;
     }
 
@@ -147,26 +147,26 @@ public final class CopyAgenda {
         known.clear();
     }
 
-    /** Begins an attempt out of turn, unless one of the orders is in another. */
-    public boolean reserve(List<VolumeCopy> unit) {
-        Set<String> names = specs(unit).keySet();
+    /** Begins an attempt out of turn, unless one of the copies is in another. */
+    public boolean reserve(List<VolumeCopy> group) {
+        Set<String> names = specs(group).keySet();
         return running.keySet().stream().allMatch(other -> Collections.disjoint(other, names))
-                && running.put(names, Lane.of(unit.getFirst())) == null;
+                && running.put(names, Lane.of(group.getFirst())) == null;
     }
 
-    public void succeeded(List<VolumeCopy> unit, Instant due) {
-        running.remove(specs(unit).keySet());
-        known.replace(specs(unit), new Known(due, 0, unit));
+    public void succeeded(List<VolumeCopy> group, Instant due) {
+        running.remove(specs(group).keySet());
+        known.replace(specs(group), new Known(due, 0, group));
     }
 
-    public void failed(List<VolumeCopy> unit, Instant now) {
-        running.remove(specs(unit).keySet());
-        known.computeIfPresent(specs(unit), (_, last) -> {
-            boolean isUrgent = unit.getFirst().install() != Install.NOT_YET
-                    && unit.getFirst().purpose() != Purpose.NEW
+    public void failed(List<VolumeCopy> group, Instant now) {
+        running.remove(specs(group).keySet());
+        known.computeIfPresent(specs(group), (_, last) -> {
+            boolean isUrgent = group.getFirst().install() != Install.NOT_YET
+                    && group.getFirst().purpose() != Purpose.NEW
                     && last.failures() < URGENT_ATTEMPTS;
             long seconds = isUrgent ? 0 : Math.min(1L << Math.min(last.failures(), 6), MAX_PAUSE.toSeconds());
-            return new Known(now.plusSeconds(seconds), last.failures() + 1, unit);
+            return new Known(now.plusSeconds(seconds), last.failures() + 1, group);
         });
     }
 }

@@ -20,7 +20,7 @@ public final class CopyEviction {
         List<VolumeCopy> scheduled = copiesOfNode.stream()
                 .filter(copy -> copy.isExpendable() && copy.phase() == Phase.READY)
                 .toList();
-        return CopyAgenda.units(scheduled).stream()
+        return CopyAgenda.groups(scheduled).stream()
                 .filter(group -> group.stream().noneMatch(copy -> needed.contains(copy.name())))
                 .min(Comparator.comparing(
                         group -> group.getFirst().contentTime().orElse(Instant.MIN)))

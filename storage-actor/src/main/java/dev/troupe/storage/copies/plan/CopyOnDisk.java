@@ -24,9 +24,9 @@ public sealed interface CopyOnDisk {
         }
     }
 
-    /** The order has replaced or deleted the volume. A restoration of the cluster can bring it back, and must not repeat that. */
+    /** The VolumeCopy has replaced or deleted the volume. A restoration of the cluster can bring it back, and must not repeat that. */
     record Executed() implements CopyOnDisk {}
 
-    /** The order has installed the volume, which then stayed on its old node. So the content here is stale. */
+    /** The VolumeCopy has installed the volume, which then stayed on its old node. So the content here is stale. */
     record Abandoned() implements CopyOnDisk {}
 }

@@ -50,7 +50,7 @@ final class CopyOrders {
     }
 
     /** Starts what is due. */
-    void look() {
+    void reconcile() {
         agenda.begin(node.orders(), world.instant()).forEach(this::attempt);
         if (disk.isFull().get() && !isTidying) {
             isTidying = true;
@@ -89,7 +89,7 @@ final class CopyOrders {
         if (!oldest.isEmpty()) {
             return giveUp(oldest);
         }
-        for (List<VolumeCopy> unit : CopyAgenda.units(node.orders())) {
+        for (List<VolumeCopy> unit : CopyAgenda.groups(node.orders())) {
             if (CopyEviction.isRenewable(unit) && agenda.reserve(unit)) {
                 return completedFuture(unit)
                         .thenCompose(new Attempt(unit)::offer)

@@ -37,7 +37,7 @@ final class VolumeMachine {
         invariants.write(this, written());
         if (process().isAlive()) {
             process.reportVolumes();
-            orders.look();
+            orders.reconcile();
         }
         world.after(world.upTo(LONGEST_PAUSE, "work/" + worker.name()), this::work);
     }

@@ -30,7 +30,7 @@ public final class VolumeSimulator implements Simulator {
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration TROUBLE = Duration.ofSeconds(120);
     private static final Duration RECOVERY = Duration.ofMinutes(20);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(10);
 
     /** Above the numbers of {@link FaultSchedule}. */
     private static final int FIRST_FENCE = 20;
@@ -108,7 +108,7 @@ public final class VolumeSimulator implements Simulator {
             VolumeInvariants invariants,
             Runnable repair) {
         do {
-            world.pass(LOOK_EVERY);
+            world.pass(CHECK_EVERY);
         } while (!faults.areOver() || !owners.areDone());
 
         Duration limit = world.elapsed().plus(RECOVERY);
@@ -116,14 +116,14 @@ public final class VolumeSimulator implements Simulator {
         do {
             cluster.users().uncordon();
             repair.run();
-            world.pass(LOOK_EVERY);
+            world.pass(CHECK_EVERY);
             difference = firstDifference(cluster, owners.claims(), invariants);
         } while (difference.isPresent() && world.elapsed().compareTo(limit) < 0);
         if (difference.isPresent()) {
             throw new BrokenInvariant("the volumes come to rest", difference.get());
         }
         owners.undos().check();
-        world.pass(LOOK_EVERY); // the pod's writes show whether it has the right content
+        world.pass(CHECK_EVERY); // the pod's writes show whether it has the right content
     }
 
     /** At rest, all volumes are open and have their standby copies, no operation has left anything, and the pod runs. */

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A view of a VolumeCopy: the order to a node to have a copy of a local volume, and the node's report. */
+/** A view of a VolumeCopy: the request that a node has a copy of a local volume, and the node's report. */
 public record VolumeCopy(JsonNode tree) {
     /** Why a copy exists. */
     public enum Purpose {
@@ -67,7 +67,7 @@ public record VolumeCopy(JsonNode tree) {
     /**
      * A new object, to whose spec the caller adds. A node executes each name only once, so it must be unique for all time.
      *
-     * @param claim as {@code NAMESPACE/NAME}
+     * @param claim the claim of the volume, as {@code NAMESPACE/NAME}
      */
     public static ObjectNode draft(
             String name, Purpose purpose, String node, String volume, String claim, VolumeForm form) {
@@ -86,7 +86,7 @@ public record VolumeCopy(JsonNode tree) {
         return ObjectMetaView.of(tree).name();
     }
 
-    /** The uid of the VolumeOperation that has ordered it; empty if there is none. */
+    /** The uid of the VolumeOperation that has created it; empty if there is none. */
     public String operation() {
         return ObjectMetaView.of(tree).labels().getOrDefault(ReadySnapshot.OPERATION, "");
     }
@@ -136,7 +136,7 @@ public record VolumeCopy(JsonNode tree) {
         return spec("volumeName");
     }
 
-    /** As {@code NAMESPACE/NAME}. */
+    /** Returns the claim of the volume, as {@code NAMESPACE/NAME}. */
     public String claim() {
         return spec("claim");
     }
@@ -172,12 +172,12 @@ public record VolumeCopy(JsonNode tree) {
         return source("backup");
     }
 
-    /** Zero if the source is copied once. */
+    /** Returns how often the copy is renewed; zero if the source is copied once. */
     public Duration interval() {
         return Duration.ofSeconds(tree.path("spec").path("intervalSeconds").asLong());
     }
 
-    /** The copies of one node and purpose that have the same unit show one instant. Empty for a copy that stands alone. */
+    /** Returns the name of its volume group, whose copies of one node and purpose show one instant; empty if it stands alone. */
     public String unit() {
         return spec("unit");
     }

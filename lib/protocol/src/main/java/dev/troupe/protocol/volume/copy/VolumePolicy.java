@@ -64,7 +64,7 @@ public record VolumePolicy(Map<String, String> ofClaim, Map<String, String> ofCl
         return isStated(key) && !parsed(key).orElse("").equals("off");
     }
 
-    /** Whether an annotation has a value that is not understood. That is no order to delete copies. */
+    /** Whether an annotation has a value that is not understood. That is no reason to delete copies. */
     public boolean isMalformed(String key) {
         return isStated(key) && parsed(key).isEmpty();
     }

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A claim with its local volume.
  *
- * @param storageClass null if it has none, or that is missing
+ * @param storageClass the class of the claim; null if it names none, or if that class is missing
  */
 public record LocalClaim(
         StoredObject claim, StoredObject volume, @Nullable StoredObject storageClass) {
-    /** Empty unless the claim is bound to a local volume on one node. */
+    /** Returns the claim with its volume; empty unless it is bound to a local volume on one node. */
     public static Optional<LocalClaim> find(ChangeFeed feed, ResourceKey key) {
         StoredObject claim = feed.find(key).orElse(null);
         if (claim == null) {
@@ -44,7 +44,7 @@ public record LocalClaim(
                 .map(volume -> new LocalClaim(claim, volume, storageClass));
     }
 
-    /** Empty unless the volume is local and bound. */
+    /** Returns the claim of the named volume; empty unless the volume is local and bound. */
     public static Optional<LocalClaim> ofVolume(ChangeFeed feed, String volume) {
         return named(feed, Resources.PERSISTENT_VOLUMES, volume)
                 .flatMap(LocalClaim::claimOf)

@@ -118,7 +118,7 @@ public record VolumeOperation(StoredObject object) {
         return new ResourceKey(Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), spec("claimName"));
     }
 
-    /** Empty unless an eviction has created it. */
+    /** Returns the node that is being drained; empty unless an eviction has created the operation. */
     public String drainedNode() {
         return type() == Type.MOVE ? object.metadata().annotation(DRAIN) : "";
     }
@@ -154,7 +154,7 @@ public record VolumeOperation(StoredObject object) {
         return phase() == Phase.SUCCEEDED || phase() == Phase.FAILED;
     }
 
-    /** When the phase began. */
+    /** Returns when the present phase began. */
     public Instant phaseTime() {
         return status("phaseTime").isEmpty()
                 ? object.metadata().creationTimestamp()
