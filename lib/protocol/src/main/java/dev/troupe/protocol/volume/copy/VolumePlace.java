@@ -58,9 +58,8 @@ public record VolumePlace(Store store, boolean isMigrating, String obstacle) {
         }
         for (String line : node.metadata().annotation(NODE_KEY).lines().toList()) {
             String[] words = line.split(" ", 4);
-            boolean hasKnownActivity = words.length >= 3 && (words[2].equals(MIGRATING) || words[2].equals(RESTING));
             for (Store store : Store.values()) {
-                if (hasKnownActivity && words[1].equals(store.word())) {
+                if (words.length >= 3 && words[1].equals(store.word())) {
                     String obstacle = words.length == 4 ? words[3] : "";
                     places.put(words[0], new VolumePlace(store, words[2].equals(MIGRATING), obstacle));
                 }
