@@ -11,10 +11,12 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
+import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.storage.plan.CopyUnit;
 import dev.troupe.storage.plan.VolumeContent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides the next write for the backups of one volume.
  *
- * <p>After {@code init --from-backup}, a volume whose order for backups is older than the restoration gets
+ * <p>After {@code init --from-backup}, a volume whose VolumeCopy for backups is older than the restoration gets
  * {@link VolumeHome#IN_DOUBT}. It has no backups until {@link RecoveryPlan} ends that mark.
  *
  * @param subject null if the volume is gone or has no claim
@@ -44,7 +46,7 @@ record BackupPlan(
         long head,
         long restored,
         Instant now) {
-    /** For a malformed annotation, if neither an order nor the class has an interval. */
+    /** For a malformed annotation, if neither a VolumeCopy nor the class has an interval. */
     private static final Duration FALLBACK_INTERVAL = Duration.ofDays(1);
 
     private static final Pattern NAME = Pattern.compile("(?:backup|probe)-(\\d{1,18})-[0-9a-z]+");
@@ -70,24 +72,44 @@ record BackupPlan(
                 && NAME.matcher(copy.name()).matches();
     }
 
+    /** Returns a sentence if an object of the group has a value that this version does not know. */
+    Optional<String> unknownValue() {
+        List<VolumeCopy> all = new ArrayList<>(copies);
+        for (BackupSubject member : group) {
+            for (VolumeOperation operation : member.replacements()) {
+                if (operation.unknownValue().isPresent()) {
+                    return operation.unknownValue();
+                }
+            }
+            all.addAll(member.copies());
+        }
+        return VolumeCopy.firstUnknown(all);
+    }
+
     Optional<Write> next() {
-        return copies.stream()
-                .filter(copy -> isOwn(copy) && hasEnded(copy))
-                .<Write>map(Write.Delete::new)
-                .findFirst()
-                .or(() -> orders(copies, Purpose.SNAPSHOT).stream()
-                        .filter(this::isSpent)
-                        .findFirst()
-                        .map(BackupPlan::discard))
-                .or(() -> subject == null ? discardAll() : next(subject));
+        if (unknownValue().isPresent()) {
+            // It may stand for a recovery or a newer copy. The nodes go on with the backups that they have.
+            return Optional.empty();
+        }
+        for (VolumeCopy copy : copies) {
+            if (isOwn(copy) && hasEnded(copy)) {
+                return Optional.of(new Write.Delete(copy));
+            }
+        }
+        for (VolumeCopy probe : activeCopies(copies, Purpose.SNAPSHOT)) {
+            if (isSpent(probe)) {
+                return Optional.of(discard(probe));
+            }
+        }
+        return subject == null ? discardAll() : next(subject);
     }
 
-    /** The order that is in force. */
+    /** The VolumeCopy that makes the backups. */
     Optional<VolumeCopy> current() {
-        return orders(copies, Purpose.BACKUP).stream().findFirst();
+        return activeCopies(copies, Purpose.BACKUP).stream().findFirst();
     }
 
-    static List<VolumeCopy> orders(List<VolumeCopy> copies, Purpose purpose) {
+    static List<VolumeCopy> activeCopies(List<VolumeCopy> copies, Purpose purpose) {
         return copies.stream()
                 .filter(copy -> isOwn(copy) && copy.purpose() == purpose && !copy.isToBeDiscarded())
                 .sorted(Comparator.comparingLong(BackupPlan::revision).reversed())
@@ -97,58 +119,65 @@ record BackupPlan(
     private boolean hasEnded(VolumeCopy copy) {
         if (copy.purpose() == Purpose.FORMER) {
             // Never discard it: it stands for the volume itself.
-            return subject == null
-                    || subject.doubt().isEmpty()
-                    || revision(copy) <= restored
-                    || home(subject)
-                            .filter(home -> home.name().equals(copy.node()))
-                            .isEmpty();
+            if (subject == null || isOutdated(copy, subject)) {
+                return true;
+            }
+            Optional<BackupNode> home = home(subject);
+            return home.isEmpty() || !home.get().name().equals(copy.node());
+        }
+        if (copy.phase() == Phase.DISCARDED) {
+            return true;
         }
         Instant created = ObjectMetaView.of(copy.tree()).creationTimestamp();
-        return copy.phase() == Phase.DISCARDED
-                || (copy.isToBeDiscarded()
-                        && !nodes.containsKey(copy.node())
-                        && now.isAfter(created.plus(KEEP_WITHOUT_NODE)));
+        boolean isNodeGone = !nodes.containsKey(copy.node());
+        return copy.isToBeDiscarded() && isNodeGone && now.isAfter(created.plus(KEEP_WITHOUT_NODE));
     }
 
     /** Whether the search for a backup is no longer needed, or must be repeated. */
     private boolean isSpent(VolumeCopy probe) {
-        return subject == null
-                || subject.doubt().isEmpty()
-                || revision(probe) <= restored
-                || node(probe.node()).filter(BackupNode::canBegin).isEmpty();
+        if (subject == null || isOutdated(probe, subject)) {
+            return true;
+        }
+        BackupNode node = nodes.get(probe.node());
+        return node == null || !node.canBegin();
+    }
+
+    /** Whether the recovery that has created a probe is over, or was one before the cluster's last restoration. */
+    private boolean isOutdated(VolumeCopy probe, BackupSubject bound) {
+        return !bound.isInDoubt() || revision(probe) <= restored;
     }
 
     private Optional<Write> next(BackupSubject bound) {
-        if (!bound.doubt().isEmpty()) {
-            return discardAll().or(new RecoveryPlan(this, bound)::next);
+        if (bound.isInDoubt()) {
+            boolean isStillBackedUp = current().isPresent();
+            return isStillBackedUp ? discardAll() : new RecoveryPlan(this, bound).next();
         }
         if (needsMark(bound)) {
             return Optional.of(mark(bound, name("restore", bound)));
         }
-        // A backup of a part of the unit would become the latest, and match no backup of the rest.
-        if (interval(bound).isEmpty()
-                || group.stream()
-                        .anyMatch(other -> isSuspended(other) && home(other).equals(home(bound)))) {
+        // A backup of a part of the group would become the latest, and match no backup of the rest.
+        boolean isGroupSuspended = group.stream()
+                .anyMatch(other -> isSuspended(other) && home(other).equals(home(bound)));
+        if (interval(bound).isEmpty() || isGroupSuspended) {
             return discardAll();
         }
         if (group.stream().anyMatch(other -> other.local().isClosed())) {
             return Optional.empty();
         }
         List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
-        return CopyUnit.of(
-                        bound.local(),
-                        claims,
-                        nodeObjects,
-                        claim -> member(claim.volumeName())
-                                .filter(other ->
-                                        VolumeContent.of(other.volume().view()).equals(VolumeContent.CREATED))
-                                .flatMap(this::interval))
+        return CopyUnit.of(bound.local(), claims, nodeObjects, this::intervalOnceCreated)
                 .flatMap(unit -> follow(bound, unit));
     }
 
+    private Optional<Duration> intervalOnceCreated(LocalClaim claim) {
+        BackupSubject member = member(claim.volumeName()).orElseThrow();
+        boolean isCreated = VolumeContent.of(member.volume().view()).equals(VolumeContent.CREATED);
+        return isCreated ? interval(member) : Optional.empty();
+    }
+
+    /** Whether the volume's backups were requested before the cluster was restored, so that it must be marked as in doubt. */
     boolean needsMark(BackupSubject of) {
-        return orders(of.copies(), Purpose.BACKUP).stream().anyMatch(order -> revision(order) <= restored);
+        return activeCopies(of.copies(), Purpose.BACKUP).stream().anyMatch(backup -> revision(backup) <= restored);
     }
 
     private Optional<BackupSubject> member(String volume) {
@@ -158,62 +187,73 @@ record BackupPlan(
     }
 
     private boolean isSuspended(BackupSubject of) {
-        return !of.doubt().isEmpty() || needsMark(of) || of.isBeingRestored();
+        return of.isInDoubt() || needsMark(of) || of.isBeingRestored();
     }
 
-    /** Empty if the volume is to have no order. */
+    /** Empty if the volume is to have no backups. */
     private Optional<Duration> interval(BackupSubject of) {
         if (isSuspended(of)) {
             return Optional.empty();
         }
         VolumePolicy policy = of.local().policy();
-        return of.isPolicyKnown()
-                ? policy.backup()
-                : of.order(Purpose.BACKUP)
-                        .map(VolumeCopy::interval)
-                        .or(policy.inherited()::backup)
-                        .or(() -> Optional.of(FALLBACK_INTERVAL).filter(_ -> policy.asksFor(VolumePolicy.BACKUP)));
+        if (of.isPolicyKnown()) {
+            return policy.backup();
+        }
+        // A malformed annotation or a missing class must not end the backups.
+        Optional<VolumeCopy> existing = of.activeCopy(Purpose.BACKUP);
+        if (existing.isPresent()) {
+            return Optional.of(existing.get().interval());
+        }
+        Optional<Duration> ofClass = policy.inherited().backup();
+        if (ofClass.isPresent()) {
+            return ofClass;
+        }
+        return policy.asksFor(VolumePolicy.BACKUP) ? Optional.of(FALLBACK_INTERVAL) : Optional.empty();
     }
 
     private Optional<Write> follow(BackupSubject bound, CopyUnit unit) {
-        List<VolumeCopy> orders = orders(copies, Purpose.BACKUP);
-        if (orders.size() > 1) {
-            return Optional.of(discard(orders.getLast()));
+        List<VolumeCopy> backups = activeCopies(copies, Purpose.BACKUP);
+        if (backups.size() > 1) {
+            return Optional.of(discard(backups.getLast()));
         }
         BackupNode home = home(bound).orElse(null);
         if (home == null) {
             return Optional.empty();
         }
         ObjectNode spec = unit.spec(home.name(), bound.local().volumeName());
-        VolumeCopy order = current().orElse(null);
+        VolumeCopy backup = current().orElse(null);
         BackupNode node = archiveFor(home, unit).orElse(null);
         // While the volume's node is away, another node could do no better, and the last backup's time would be lost.
-        if (node != null && (order == null || (home.isReady() && !isWellPlaced(order, node, bound)))) {
+        if (node != null && (backup == null || (home.isReady() && !isWellPlaced(backup, node, bound)))) {
             ObjectNode copy = draft("backup", Purpose.BACKUP, node, bound);
             Json.child(copy, "spec").setAll(spec.removeNulls());
             return Optional.of(create(copy));
         }
-        return order == null || unit.isFollowedBy(order, home.name())
+        return backup == null || unit.isFollowedBy(backup, home.name())
                 ? Optional.empty()
-                : Optional.of(patch(order, spec));
+                : Optional.of(patch(backup, spec));
     }
 
-    private static boolean isWellPlaced(VolumeCopy order, BackupNode node, BackupSubject bound) {
+    private static boolean isWellPlaced(VolumeCopy backup, BackupNode node, BackupSubject bound) {
         ResourceKey claim = bound.local().claim().key();
-        return order.node().equals(node.name()) && order.claim().equals(claim.namespace() + '/' + claim.name());
+        return backup.node().equals(node.name()) && backup.claim().equals(claim.namespace() + '/' + claim.name());
     }
 
-    /** A new order copies the volume at once. So orders stay where they are, unless the volume moves to a node with a target. */
+    /** A new VolumeCopy makes a backup at once. So backups stay where they are, unless the volume moves to a node with a target. */
     private Optional<BackupNode> archiveFor(BackupNode home, CopyUnit unit) {
-        return unit.volumes().stream()
-                .flatMap(volume -> member(volume).flatMap(other -> other.order(Purpose.BACKUP)).stream())
-                .filter(order -> order.sourceNode().equals(home.name()) || !home.canBegin())
-                .flatMap(order -> node(order.node()).stream())
-                .filter(node -> node.canGoOn(now))
-                .findFirst()
-                .or(() -> home.canBegin()
-                        ? Optional.of(home)
-                        : anyArchive(unit.volumes().getFirst()));
+        for (String volume : unit.volumes()) {
+            VolumeCopy existing =
+                    member(volume).orElseThrow().activeCopy(Purpose.BACKUP).orElse(null);
+            if (existing == null) {
+                continue;
+            }
+            boolean hasMovedToTarget = !existing.sourceNode().equals(home.name()) && home.canBegin();
+            BackupNode node = nodes.get(existing.node());
+            if (!hasMovedToTarget && node != null && node.canGoOn(now)) {
+                return Optional.of(node);
+            }
+        }
+        return home.canBegin() ? Optional.of(home) : anyArchive(unit.volumes().getFirst());
     }
 
     /** The volumes of workers are spread over the control nodes. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * A bound volume.
  *
  * @param isPolicyKnown false if its class is missing or its annotation is malformed
- * @param replacements its VolumeOperations of the types Restore and Promote
+ * @param replacements its VolumeOperations of the types Restore and Promote, and unfinished ones of unknown types
  * @param copies all its VolumeCopies
  */
 record BackupSubject(
@@ -23,18 +23,25 @@ record BackupSubject(
         return local.volume();
     }
 
-    String doubt() {
+    /** Whether the cluster was restored, and it is not settled yet whether this volume has survived. */
+    boolean isInDoubt() {
+        return !recoveryName().isEmpty();
+    }
+
+    /** The name of the VolumeOperation that would bring the volume back; empty unless the volume is in doubt. */
+    String recoveryName() {
         return volume().metadata().annotation(VolumeHome.IN_DOUBT);
     }
 
-    /** The order of this controller that is in force. */
-    Optional<VolumeCopy> order(Purpose purpose) {
-        return BackupPlan.orders(copies, purpose).stream().findFirst();
+    /** The newest VolumeCopy of this purpose that the controller has created and not discarded. */
+    Optional<VolumeCopy> activeCopy(Purpose purpose) {
+        return BackupPlan.activeCopies(copies, purpose).stream().findFirst();
     }
 
+    /** The Restore or Promote that is under way, or that the recovery has requested. */
     Optional<VolumeOperation> replacement() {
         return replacements.stream()
-                .filter(each -> !each.isFinished() || each.object().key().name().equals(doubt()))
+                .filter(each -> !each.isFinished() || each.object().key().name().equals(recoveryName()))
                 .findFirst();
     }
 

@@ -19,7 +19,6 @@ import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
-import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.storage.backup.BackupPlan.Write;
 import dev.troupe.storage.plan.ClaimUsers;
 import java.time.Duration;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Executes the {@link BackupPlan} of each local volume, and warns of old backups and pauses. A key is the name of a PersistentVolume. */
 public final class VolumeBackupController implements Reconciler<String> {
     private static final String COMPONENT = "volume-backup-controller";
-    private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+    private static final Duration RECHECK = Duration.ofMinutes(1);
     private static final Duration WARN_EVERY = Duration.ofMinutes(30);
 
     private final Controller.Context context;
@@ -124,7 +123,7 @@ public final class VolumeBackupController implements Reconciler<String> {
 
     @Override
     public CompletionStage<ReconcileResult> reconcile(String volume) {
-        // The feed is never behind the copies, so the mark of a volume is seen with the end of its order.
+        // The feed is never behind the copies, so the mark of a volume is seen with the end of its backups.
         BackupSubject subject = subject(Optional.ofNullable(volumes.get(volume))
                 .flatMap(known -> context.feed().find(known.object().key()))
                 .map(Volume::of)
@@ -144,15 +143,18 @@ public final class VolumeBackupController implements Reconciler<String> {
                 context.feed().list(FeedFilter.of(Resources.NODES)).objects();
         BackupPlan plan = new BackupPlan(
                 subject, group, copies(volume), nodes, all, context.feed().head(), restored, now);
+        if (subject != null) {
+            plan.unknownValue().ifPresent(text -> warn(subject, "UnknownValue", text, text));
+        }
         Optional<Write> write = plan.next();
         if (write.isPresent()) {
             return execute(write.get(), subject);
         }
         if (subject != null && nodes.values().stream().anyMatch(BackupNode::hasArchive)) {
-            plan.current().filter(order -> order.isTooOld(now)).ifPresent(order -> warnOfAge(subject, order));
+            plan.current().filter(backup -> backup.isTooOld(now)).ifPresent(backup -> warnOfAge(subject, backup));
         }
         return CompletableFuture.completedFuture(
-                ReconcileResult.again(plan.copies().isEmpty() ? null : LOOK_EVERY));
+                ReconcileResult.again(plan.copies().isEmpty() ? null : RECHECK));
     }
 
     private List<VolumeCopy> copies(String volume) {
@@ -179,11 +181,19 @@ public final class VolumeBackupController implements Reconciler<String> {
                 local,
                 isStated && !policy.isMalformed(VolumePolicy.BACKUP),
                 VolumeOperation.in(context.feed(), key.namespace()).stream()
-                        .filter(each -> each.type() == Type.RESTORE || each.type() == Type.PROMOTE)
+                        .filter(VolumeBackupController::mayReplace)
                         .filter(each ->
                                 each.claim().equals(key) || each.volumes().contains(volume.name()))
                         .toList(),
                 copies(volume.name()));
+    }
+
+    private static boolean mayReplace(VolumeOperation operation) {
+        return switch (operation.type()) {
+            case RESTORE, PROMOTE -> true;
+            case UNKNOWN -> !operation.isFinished();
+            case MOVE, REVERT -> false;
+        };
     }
 
     private CompletionStage<ReconcileResult> execute(Write write, @Nullable BackupSubject subject) {
@@ -200,7 +210,7 @@ public final class VolumeBackupController implements Reconciler<String> {
                         Json.object().set("status", Json.object().putNull("message"))));
             case Write.Wait(var cause) -> {
                 warn(Objects.requireNonNull(subject), "RecoveryWaits", cause, "the recovery waits, because " + cause);
-                yield CompletableFuture.completedFuture(ReconcileResult.again(LOOK_EVERY));
+                yield CompletableFuture.completedFuture(ReconcileResult.again(RECHECK));
             }
         };
     }
@@ -215,12 +225,12 @@ public final class VolumeBackupController implements Reconciler<String> {
         }
     }
 
-    private void warnOfAge(BackupSubject subject, VolumeCopy order) {
-        String age = order.contentTime()
+    private void warnOfAge(BackupSubject subject, VolumeCopy backup) {
+        String age = backup.contentTime()
                 .map(time -> "the volume's last backup is from " + time)
-                .orElse("node " + order.node() + " has made no backup of the volume yet");
-        BackupNode node = nodes.get(order.node());
-        String cause = node != null && node.isReady() ? order.message() : "node " + order.node() + " is not ready";
+                .orElse("node " + backup.node() + " has made no backup of the volume yet");
+        BackupNode node = nodes.get(backup.node());
+        String cause = node != null && node.isReady() ? backup.message() : "node " + backup.node() + " is not ready";
         warn(subject, "BackupTooOld", "", cause.isEmpty() ? age : age + ": " + cause);
     }
 }

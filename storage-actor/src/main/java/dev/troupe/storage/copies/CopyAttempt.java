@@ -65,7 +65,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
                 unit.getFirst().purpose() == Purpose.BACKUP && unit.getFirst().follows();
         return CopyPlan.of(
                 members,
-                node.orders(),
+                node.copies(),
                 usesTarget ? node.requireArchive().since() : Instant.MIN,
                 node.clock().instant());
     }
@@ -166,7 +166,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
                                         .path("spec")
                                         .equals(copy.tree().path("spec")))
                                 .isPresent())
-                && !CopyPlan.yieldsToMove(unit, node.orders());
+                && !CopyPlan.yieldsToMove(unit, node.copies());
     }
 
     void failed(Exception failure) {
@@ -184,7 +184,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
 
     private ObjectNode age(VolumeCopy copy) {
         try {
-            return CopyPlan.trueAge(copy, files.state(copy));
+            return CopyPlan.standbyStatus(copy, files.state(copy));
         } catch (IOException e) {
             LOG.warn("cannot read the files of the copy {}: {}", copy.name(), Failures.text(e));
             return Json.object();

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
@@ -34,13 +33,7 @@ final class OperationEnd {
     static NextStep next(Facts facts, VolumeOperation operation) {
         OperationCopies copies = new OperationCopies(facts, operation);
         if (Facts.isHeld(operation)) {
-            boolean isOverdue = new OperationReports(facts, operation).hasLasted(OperationRun.TIMEOUT);
-            return operation.volumes().stream()
-                    .flatMap(volume -> release(copies, volume).stream())
-                    .findFirst()
-                    .or(() -> leftover(facts, operation))
-                    .or(() -> recordReplacement(copies).filter(_ -> !isOverdue))
-                    .orElseGet(() -> NextStep.finalizer(operation.object(), Facts.FINALIZER, false));
+            return tidyUp(copies);
         }
         if (operation.object().header().terminating()) {
             return NextStep.NOTHING;
@@ -57,6 +50,28 @@ final class OperationEnd {
                 .deleteMisplaced()
                 .or(() -> recordReplacement(copies))
                 .orElse(new NextStep.Wait(left));
+    }
+
+    /** Opens the volumes, ends the copies, records what was replaced, and only then removes the operation's finalizer. */
+    private static NextStep tidyUp(OperationCopies copies) {
+        Facts facts = copies.facts();
+        VolumeOperation operation = copies.operation();
+        for (String volume : operation.volumes()) {
+            Optional<NextStep> release = release(copies, volume);
+            if (release.isPresent()) {
+                return release.get();
+            }
+        }
+        Optional<NextStep> leftover = leftover(copies);
+        if (leftover.isPresent()) {
+            return leftover.get();
+        }
+        Optional<NextStep> record = recordReplacement(copies);
+        boolean isOverdue = new OperationReports(facts, operation).hasLasted(OperationRun.TIMEOUT);
+        if (record.isPresent() && !isOverdue) {
+            return record.get();
+        }
+        return NextStep.finalizer(operation.object(), Facts.FINALIZER, false);
     }
 
     private static Optional<NextStep> release(OperationCopies copies, String name) {
@@ -86,10 +101,8 @@ final class OperationEnd {
     }
 
     /** Without the object of a former volume, the node keeps the old content as an orphan. */
-    private static Optional<NextStep> leftover(Facts facts, VolumeOperation operation) {
-        String uid = operation.object().header().uid();
-        return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
-                .filter(copy -> uid.equals(copy.header().labels().get(OperationCopies.LABEL)))
+    private static Optional<NextStep> leftover(OperationCopies copies) {
+        return copies.created().stream()
                 .filter(copy -> !view(copy).isToBeDiscarded())
                 .findFirst()
                 .map(copy -> view(copy).purpose() == VolumeCopy.Purpose.FORMER
@@ -106,8 +119,10 @@ final class OperationEnd {
                 .flatMap(volume -> feed.find(copies.undoSnapshot(volume)).stream())
                 .flatMap(snapshot -> ReadySnapshot.of(snapshot.view()).stream())
                 .map(ReadySnapshot::time)
-                .max(Comparator.naturalOrder())
-                .or(() -> Optional.of(operation.phaseTime()).filter(_ -> isFresh));
+                .max(Comparator.naturalOrder());
+        if (time.isEmpty() && isFresh) {
+            time = Optional.of(operation.phaseTime());
+        }
         for (String volume : operation.volumes()) {
             LocalClaim claim = LocalClaim.ofVolume(feed, volume).orElse(null);
             if (claim == null || time.isEmpty() || content(copies, claim).isEmpty()) {
@@ -146,7 +161,7 @@ final class OperationEnd {
     /** Deletes the object of a copy that is discarded, or whose node will not come back to do that. */
     static NextStep ofCopy(Facts facts, StoredObject object) {
         VolumeCopy copy = view(object);
-        if (!copy.isToBeDiscarded()) {
+        if (!copy.isToBeDiscarded() || !copy.isUnderstood()) {
             return NextStep.NOTHING;
         }
         Duration left = Duration.between(

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A view of a VolumeCopy: the order to a node to have a copy of a local volume, and the node's report. */
+/** A view of a VolumeCopy: the request that a node has a copy of a local volume, and the node's report. */
 public record VolumeCopy(JsonNode tree) {
     /** Why a copy exists. */
     public enum Purpose {
@@ -30,7 +30,9 @@ public record VolumeCopy(JsonNode tree) {
         /** It replaces the volume's content, of which a snapshot exists. */
         REVERT,
         /** The volume itself on the node that it leaves. It is ready while that node has content. */
-        FORMER
+        FORMER,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** When the copy becomes the volume on its node. The volume must be closed, unless it is new. */
@@ -39,7 +41,9 @@ public record VolumeCopy(JsonNode tree) {
         /** After it has got the last changes of its source, which no pod may use. */
         LATEST,
         /** As soon as it is ready. Without a source, the node's own content of the volume will do. */
-        AS_IT_IS
+        AS_IT_IS,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     /** A failed attempt changes no phase. It leaves a message, and is repeated. */
@@ -51,7 +55,9 @@ public record VolumeCopy(JsonNode tree) {
         INSTALLED,
         /** The node does not have the content, and cannot get it. */
         LOST,
-        DISCARDED
+        DISCARDED,
+        /** A value that this version does not know. It is never written. */
+        UNKNOWN
     }
 
     public static ResourceKey key(String name) {
@@ -61,7 +67,7 @@ public record VolumeCopy(JsonNode tree) {
     /**
      * A new object, to whose spec the caller adds. A node executes each name only once, so it must be unique for all time.
      *
-     * @param claim as {@code NAMESPACE/NAME}
+     * @param claim the claim of the volume, as {@code NAMESPACE/NAME}
      */
     public static ObjectNode draft(
             String name, Purpose purpose, String node, String volume, String claim, VolumeForm form) {
@@ -80,13 +86,46 @@ public record VolumeCopy(JsonNode tree) {
         return ObjectMetaView.of(tree).name();
     }
 
-    /** The uid of the VolumeOperation that has ordered it; empty if there is none. */
+    /** The uid of the VolumeOperation that has created it; empty if there is none. */
     public String operation() {
         return ObjectMetaView.of(tree).labels().getOrDefault(ReadySnapshot.OPERATION, "");
     }
 
+    /** Whether this version knows all its values. If not, a later version has written it, and it must be left alone. */
+    public boolean isUnderstood() {
+        return unknownValue().isEmpty();
+    }
+
+    /** Says which value this version does not know; empty if it knows all. */
+    public Optional<String> unknownValue() {
+        if (purpose() == Purpose.UNKNOWN) {
+            return Optional.of(Words.unknown("spec.purpose", spec("purpose")));
+        }
+        if (knownForm().isEmpty()) {
+            return Optional.of(Words.unknown("spec.form", spec("form")));
+        }
+        if (install() == Install.UNKNOWN) {
+            return Optional.of(Words.unknown("spec.install", spec("install")));
+        }
+        if (phase() == Phase.UNKNOWN) {
+            return Optional.of(Words.unknown("status.phase", status("phase")));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a sentence about the first of these copies that must be left alone; empty if all are understood. */
+    public static Optional<String> firstUnknown(List<VolumeCopy> copies) {
+        for (VolumeCopy copy : copies) {
+            Optional<String> unknown = copy.unknownValue();
+            if (unknown.isPresent()) {
+                return Optional.of("the VolumeCopy " + copy.name() + " is left alone, because " + unknown.get());
+            }
+        }
+        return Optional.empty();
+    }
+
     public Purpose purpose() {
-        return Words.read(Purpose.class, spec("purpose")).orElse(Purpose.SNAPSHOT);
+        return Words.read(spec("purpose"), Purpose.SNAPSHOT, Purpose.UNKNOWN);
     }
 
     public String node() {
@@ -97,17 +136,24 @@ public record VolumeCopy(JsonNode tree) {
         return spec("volumeName");
     }
 
-    /** As {@code NAMESPACE/NAME}. */
+    /** Returns the claim of the volume, as {@code NAMESPACE/NAME}. */
     public String claim() {
         return spec("claim");
     }
 
+    /** @throws IllegalStateException if this version does not know the form; see {@link #isUnderstood} */
     public VolumeForm form() {
-        return Words.read(VolumeForm.class, spec("form")).orElse(VolumeForm.FILE_SYSTEM);
+        return knownForm().orElseThrow(() -> new IllegalStateException(Words.unknown("spec.form", spec("form"))));
+    }
+
+    private Optional<VolumeForm> knownForm() {
+        return spec("form").isEmpty()
+                ? Optional.of(VolumeForm.FILE_SYSTEM)
+                : Words.read(VolumeForm.class, spec("form"));
     }
 
     public Install install() {
-        return Words.read(Install.class, spec("install")).orElse(Install.NOT_YET);
+        return Words.read(spec("install"), Install.NOT_YET, Install.UNKNOWN);
     }
 
     public String sourceNode() {
@@ -126,12 +172,12 @@ public record VolumeCopy(JsonNode tree) {
         return source("backup");
     }
 
-    /** Zero if the source is copied once. */
+    /** Returns how often the copy is renewed; zero if the source is copied once. */
     public Duration interval() {
         return Duration.ofSeconds(tree.path("spec").path("intervalSeconds").asLong());
     }
 
-    /** The copies of one node and purpose that have the same unit show one instant. Empty for a copy that stands alone. */
+    /** Returns the name of its volume group, whose copies of one node and purpose show one instant; empty if it stands alone. */
     public String unit() {
         return spec("unit");
     }
@@ -171,7 +217,7 @@ public record VolumeCopy(JsonNode tree) {
     }
 
     public Phase phase() {
-        return Words.read(Phase.class, status("phase")).orElse(Phase.PENDING);
+        return Words.read(status("phase"), Phase.PENDING, Phase.UNKNOWN);
     }
 
     /** The cause of the last attempt's failure; empty if it has succeeded. */
