@@ -14,11 +14,8 @@ public final class ActiveNode {
 
     public static final long REPORT_MILLIS = 5000;
 
-    /** For how long a reason must hold. */
-    private static final int STEADY_REPORTS = 3;
-
-    /** For how long a decision stands: ten minutes. */
-    private static final int REST_REPORTS = 120;
+    /** A shortage counts when this many reports in a row have shown it. */
+    private static final int LASTING_SHORTAGE_REPORTS = 3;
 
     private static final double BUSY_CPU = 0.85;
     private static final double QUIET = 0.6;
@@ -27,54 +24,68 @@ public final class ActiveNode {
     private final BooleanSupplier leads;
     private final DoubleSupplier lowestCpu;
     private double cpu;
-    private boolean led;
-    private int oldestFor;
-    private int shortFor;
-    private int spreadsFor;
+    private boolean ledAtLastReport;
+    private int shortageReports;
+    private LeadClaim claim = LeadClaim.none();
+    private ShardRoom room = new ShardRoom.Enough();
 
-    /** @param lowestCpu of the members that serve and have told their load */
+    /** @param lowestCpu gives the lowest load of the processors among the members that serve and have told their load */
     ActiveNode(BooleanSupplier leads, DoubleSupplier lowestCpu) {
         this.leads = leads;
         this.lowestCpu = lowestCpu;
     }
 
     /**
-     * Takes this node's state.
+     * Takes this node's state. Call it every {@link #REPORT_MILLIS}, because all waits are counted in reports.
      *
      * @param usedCpu the busy part of its processors
      * @param usedHeap the part of its heap that the last collection of old objects has left
      */
     public synchronized void report(boolean isOldest, double usedCpu, double usedHeap) {
         cpu = usedCpu;
-        boolean leadsNow = isOldest && leads.getAsBoolean();
-        // What has cost it the lead, such as a slow disk, would do so again.
-        oldestFor = !isOldest ? 0 : led && !leadsNow ? -REST_REPORTS : oldestFor + 1;
-        led = leadsNow;
-
-        boolean isShort = usedHeap > FULL_HEAP || (usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < QUIET);
-        shortFor = isShort && isOldest ? shortFor + 1 : 0;
-        if (shortFor >= STEADY_REPORTS && spreadsFor == 0) {
-            LOG.info(
-                    "the objects spread over all control nodes, because this one is short of {}",
-                    usedHeap > FULL_HEAP ? "memory" : "processor time");
-        }
-        boolean staysBusy = spreadsFor > 0 && Math.max(usedCpu, usedHeap) > QUIET;
-        spreadsFor = shortFor >= STEADY_REPORTS || staysBusy ? REST_REPORTS : Math.max(0, spreadsFor - 1);
+        updateClaim(isOldest);
+        updateRoom(isOldest, usedCpu, usedHeap);
     }
 
-    /** A write waits for the disk of its entity's node, whoever leads. */
+    private void updateClaim(boolean isOldest) {
+        boolean leadsAsOldest = isOldest && leads.getAsBoolean();
+        boolean hasLostLead = ledAtLastReport && !leadsAsOldest;
+        claim = claim.afterReport(isOldest, hasLostLead);
+        ledAtLastReport = leadsAsOldest;
+    }
+
+    private void updateRoom(boolean isOldest, double usedCpu, double usedHeap) {
+        boolean lacksMemory = usedHeap > FULL_HEAP;
+        // Spreading the shards frees processor time only if another member has some to spare.
+        boolean lacksCpu = usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < QUIET;
+        if (isOldest && (lacksMemory || lacksCpu)) {
+            shortageReports++;
+        } else {
+            shortageReports = 0;
+        }
+        boolean hasLastingShortage = shortageReports >= LASTING_SHORTAGE_REPORTS;
+        if (hasLastingShortage && hasRoom()) {
+            LOG.info(
+                    "the objects spread over all control nodes, because this one is short of {}",
+                    lacksMemory ? "memory" : "processor time");
+        }
+        boolean isBusy = Math.max(usedCpu, usedHeap) > QUIET;
+        room = room.afterReport(hasLastingShortage, isBusy);
+    }
+
+    /** Gives up the shards as well as the claim, because a write waits for the disk of its entity's node, whoever leads. */
     synchronized void diskIsSlow() {
-        spreadsFor = REST_REPORTS;
-        oldestFor = -REST_REPORTS;
+        room = ShardRoom.lacking();
+        claim = LeadClaim.resting();
     }
 
     /** Whether this node can take all shards. */
     public synchronized boolean hasRoom() {
-        return spreadsFor == 0;
+        return room instanceof ShardRoom.Enough;
     }
 
     synchronized boolean wantsLead() {
-        return oldestFor >= STEADY_REPORTS;
+        return claim instanceof LeadClaim.Claiming;
     }
 
     synchronized double cpu() {

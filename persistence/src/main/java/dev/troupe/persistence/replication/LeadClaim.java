@@ -1,0 +1,47 @@
+package dev.troupe.persistence.replication;
+
+/**
+ * Whether this node asks for the lead of the log. Time is counted in the reports of its load, which come every five seconds.
+ *
+ * <pre>
+ * Resting ── ten minutes as the oldest ──▶ Waiting ── three reports as the oldest ──▶ Claiming
+ * any state ── has lost the lead, or its disk is slow ──▶ Resting
+ * any state ── is not the oldest ──▶ Waiting, from the beginning
+ * </pre>
+ */
+sealed interface LeadClaim {
+    int REST_REPORTS = 120;
+    int STEADY_REPORTS = 3;
+
+    /** The node does not ask, because the cause of its last trouble would probably cost it the lead again. */
+    record Resting(int reportsLeft) implements LeadClaim {}
+
+    /** The node does not ask until it has been the oldest for several reports in a row. */
+    record Waiting(int reportsAsOldest) implements LeadClaim {}
+
+    /** The node asks for the lead, or has it. */
+    record Claiming() implements LeadClaim {}
+
+    static LeadClaim none() {
+        return new Waiting(0);
+    }
+
+    static LeadClaim resting() {
+        return new Resting(REST_REPORTS);
+    }
+
+    default LeadClaim afterReport(boolean isOldest, boolean hasLostLead) {
+        if (!isOldest) {
+            return none();
+        }
+        if (hasLostLead) {
+            return resting();
+        }
+        return switch (this) {
+            case Resting(int left) when left > 1 -> new Resting(left - 1);
+            case Resting _ -> none();
+            case Waiting(int reports) when reports + 1 < STEADY_REPORTS -> new Waiting(reports + 1);
+            case Waiting _, Claiming _ -> new Claiming();
+        };
+    }
+}
