@@ -19,8 +19,10 @@ final class DiskStalls {
 
     /** @param stalled whether one entry has waited for the disk during the whole tick */
     void tick(long tickMillis, boolean stalled) {
+        // Each tick forgets a share of the sum, so that old stalls fade away.
         double forgotten = millis * tickMillis / scale.millis(MEMORY_MILLIS).toMillis();
-        millis = millis - forgotten + (stalled ? tickMillis : 0);
+        long added = stalled ? tickMillis : 0;
+        millis = millis - forgotten + added;
     }
 
     long millis() {

@@ -199,20 +199,20 @@ final class MemberStandings {
             }
             Heard last = heard.get(each.id());
             boolean answers = last != null && last.answers();
-            Long lag = last == null
-                    ? null
-                    : Math.max(
-                            0,
-                            newest
-                                    - (answers
-                                            ? last.ahead()
-                                            : last.standing().state().head()
-                                                    - member.state().head()));
+            Long lag = last == null ? null : Math.max(0, newest - revisionsAhead(last));
             members.add(new JournalMembers.Member(
                     each.name(), each.address(), role(each.id(), leader, roles), answers, lag));
         }
         members.sort(Comparator.comparing(JournalMembers.Member::name));
         return new JournalMembers(member.raft().term(), roles.failuresTolerated(live()), members);
+    }
+
+    /** A member that no longer answers falls further behind with each revision of this one. */
+    private long revisionsAhead(Heard last) {
+        if (last.answers()) {
+            return last.ahead();
+        }
+        return last.standing().state().head() - member.state().head();
     }
 
     private static String role(String id, String leader, Roles roles) {

@@ -153,8 +153,36 @@ final class MemberUpkeep implements AutoCloseable {
         }
         watchDisk();
         watchCommits();
-        boolean due = ticks++ % (follows() ? TICKS_BETWEEN_A_FOLLOWERS_QUESTIONS : TICKS_BETWEEN_QUESTIONS) == 0;
-        if (asking.isDone() && (due || !RolePlan.isSettled(raft.roles(), member.wanted()))) {
+        askMembersIfDue();
+        ticks++;
+        if (member.isSuperseded()) {
+            giveUpRole();
+        }
+        if (mayBeginChange()) {
+            changeRoles();
+        }
+        if (mayBeginChange()) {
+            offerLeadToActiveNode();
+        }
+    }
+
+    /** Only the leader changes roles or hands the lead over, and it does one of these at a time. */
+    private boolean mayBeginChange() {
+        return changing.isDone() && member.raft().leads();
+    }
+
+    private boolean areRolesSettled() {
+        return RolePlan.isSettled(member.raft().roles(), member.wanted());
+    }
+
+    /** While roles are still to change, it asks at every tick. */
+    private void askMembersIfDue() throws IOException {
+        int interval = follows() ? TICKS_BETWEEN_A_FOLLOWERS_QUESTIONS : TICKS_BETWEEN_QUESTIONS;
+        boolean isDue = ticks % interval == 0;
+        if (!asking.isDone()) {
+            return;
+        }
+        if (isDue || !areRolesSettled()) {
             asking = standings.refresh().thenRun(this::noteMajority);
             member.machine()
                     .files()
@@ -163,20 +191,16 @@ final class MemberUpkeep implements AutoCloseable {
                             .map(GroupMember::address)
                             .toList());
         }
-        if (member.isSuperseded()) {
-            giveUpRole();
+    }
+
+    private void offerLeadToActiveNode() {
+        if (ticks < nextOffer || !areRolesSettled()) {
+            return;
         }
-        if (changing.isDone() && raft.leads()) {
-            changeRoles();
-        }
-        if (changing.isDone()
-                && raft.leads()
-                && ticks >= nextOffer
-                && RolePlan.isSettled(raft.roles(), member.wanted())) {
-            standings.claimant().ifPresent(claimant -> {
-                nextOffer = ticks + TICKS_BETWEEN_OFFERS;
-                changing = handOver(claimant, "that node has the objects");
-            });
+        Optional<String> claimant = standings.claimant();
+        if (claimant.isPresent()) {
+            nextOffer = ticks + TICKS_BETWEEN_OFFERS;
+            changing = handOver(claimant.get(), "that node has the objects");
         }
     }
 
@@ -231,21 +255,23 @@ final class MemberUpkeep implements AutoCloseable {
 
     private void changeRoles() {
         Roles roles = member.raft().roles();
-        new RolePlan(member.wanted(), standings.live(), standings.serving())
-                .next(roles, member.id())
-                .filter(_ -> member.raft().rolesIndex() <= member.applied().get())
-                .ifPresent(next -> changing = member.raft()
-                        .assign(roles, next, member.addresses())
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                LOG.info(
-                                        "the journal's voters are {}, its listeners {}",
-                                        next.voters(),
-                                        next.listeners());
-                            } else {
-                                FAILURES.warn("change the roles of", "the journal's members", failure);
-                            }
-                        }));
+        RolePlan plan = new RolePlan(member.wanted(), standings.live(), standings.serving());
+        Roles next = plan.next(roles, member.id()).orElse(null);
+        if (next == null) {
+            return;
+        }
+        boolean isLastChangeApplied =
+                member.raft().rolesIndex() <= member.applied().get();
+        if (!isLastChangeApplied) {
+            return;
+        }
+        changing = member.raft().assign(roles, next, member.addresses()).whenComplete((_, failure) -> {
+            if (failure == null) {
+                LOG.info("the journal's voters are {}, its listeners {}", next.voters(), next.listeners());
+            } else {
+                FAILURES.warn("change the roles of", "the journal's members", failure);
+            }
+        });
     }
 
     /** Lets the voter that is furthest lead, if this member does. Never fails. */

@@ -83,13 +83,15 @@ public final class SurvivorRecovery {
         if (!persistence.isEmbedded()) {
             return List.of();
         }
-        Optional<Survivor> self = !Files.exists(settings.directory())
-                ? Optional.empty()
-                : Restoration.within(
-                        persistence,
-                        database -> LogPosition.read(database).isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(new SurvivorRecovery(settings, database).inspect()));
+        Optional<Survivor> self = Optional.empty();
+        if (Files.exists(settings.directory())) {
+            self = Restoration.within(persistence, database -> {
+                if (LogPosition.read(database).isEmpty()) {
+                    return Optional.empty();
+                }
+                return Optional.of(new SurvivorRecovery(settings, database).inspect());
+            });
+        }
         List<String> answering = self.isPresent() ? self.get().answering() : answeringAddresses(settings);
         if (!answering.isEmpty()) {
             throw new IOException("other control nodes still run, and would go on with their journal: stop "

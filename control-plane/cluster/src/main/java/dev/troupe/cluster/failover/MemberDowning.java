@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +60,13 @@ public final class MemberDowning {
     private Set<String> voters = Set.of();
     private long votersSince;
 
+    /** What the answers of the voters say about a member that this node cannot reach. */
+    private enum Verdict {
+        STAYS,
+        MISSED_BY_MAJORITY,
+        MISSED_BY_THIS_NODE
+    }
+
     public MemberDowning(Gossip gossip, JournalGroup group, NodeLease lease, TimeoutScale scale) {
         this.gossip = gossip;
         this.group = group;
@@ -89,7 +95,9 @@ public final class MemberDowning {
             lapsed = lease.lapsedNanos();
             leasedSince = now;
         }
-        upSince = gossip.isUp() ? upSince : now;
+        if (!gossip.isUp()) {
+            upSince = now;
+        }
         noteVoters();
         work.values().removeIf(CompletableFuture::isDone);
         Set<Long> unavailable = new HashSet<>();
@@ -100,7 +108,8 @@ public final class MemberDowning {
             } else if (!gossip.isAvailable(member)) {
                 unavailable.add(uid);
                 unavailableSince.putIfAbsent(uid, now);
-                if (now - leasedSince >= scale.nanos(EntityLease.DURATION_MILLIS)) {
+                boolean hasSteadyLease = now - leasedSince >= scale.nanos(EntityLease.DURATION_MILLIS);
+                if (hasSteadyLease) {
                     work.computeIfAbsent(uid, _ -> accuse(member, missedNanos(uid, now)));
                 }
             }
@@ -108,7 +117,7 @@ public final class MemberDowning {
         unavailableSince.keySet().retainAll(unavailable);
     }
 
-    /** Returns since when they have been the same. */
+    /** Notes a change of the voters, and returns the time since which they have been the same. */
     private synchronized long noteVoters() {
         Set<String> present = group.roles().electorate();
         if (!present.equals(voters)) {
@@ -126,21 +135,25 @@ public final class MemberDowning {
 
     /** How long this node has missed a member, as far as that counts. One that misses several waits longer, and is downed first. */
     private long missedNanos(long uid, long now) {
-        if (now - upSince < scale.nanos(NEW_MEMBER_MILLIS)) {
+        boolean isThisNodeNew = now - upSince < scale.nanos(NEW_MEMBER_MILLIS);
+        if (isThisNodeNew) {
             return 0;
         }
-        return Math.min(now - leasedSince, now - unavailableSince.getOrDefault(uid, now)) / unavailableSince.size();
+        long unavailableNanos = now - unavailableSince.getOrDefault(uid, now);
+        long leasedNanos = now - leasedSince;
+        return Math.min(leasedNanos, unavailableNanos) / unavailableSince.size();
     }
 
     /** The barrier comes first, because a proposal without a leader would have its effect after the link is repaired. */
     private CompletableFuture<?> accuse(Gossip.Peer member, long missedNanos) {
         return group.barrier()
-                .thenCompose(_ -> whoMisses(member.uid(), missedNanos))
-                .thenCompose(who -> {
-                    if (who.isEmpty() || gossip.isAvailable(member)) {
+                .thenCompose(_ -> askVoters(member.uid(), missedNanos))
+                .thenCompose(verdict -> {
+                    if (verdict == Verdict.STAYS || gossip.isAvailable(member)) {
                         return CompletableFuture.completedFuture(null);
                     }
-                    LOG.warn("{} is down: {} cannot reach it", member.address(), who.get());
+                    String who = verdict == Verdict.MISSED_BY_MAJORITY ? "a majority" : "this node";
+                    LOG.warn("{} is down: {} cannot reach it", member.address(), who);
                     return group.propose(new LogCommand.Down(member.uid())).thenCompose(_ -> retire(member));
                 })
                 .exceptionally(failure -> {
@@ -149,29 +162,50 @@ public final class MemberDowning {
                 });
     }
 
-    /** Empty unless the member is to be downed. */
-    private CompletableFuture<Optional<String>> whoMisses(long uid, long missedNanos) {
+    /** Asks the voters whether they miss the member too. */
+    private CompletableFuture<Verdict> askVoters(long uid, long missedNanos) {
         Roles roles = group.roles();
         List<String> accused = group.state().members().stream()
                 .filter(each -> each.uid() == uid)
                 .map(GroupMember::id)
                 .toList();
-        boolean linkBroken = missedNanos >= scale.nanos(BROKEN_LINK_MILLIS);
         Set<String> asked = roles.electorate();
-        accused.forEach(linkBroken ? asked::add : asked::remove);
-        Predicate<Map<String, EntityLeaseVoter.Vote>> silent =
+        if (isLinkBroken(missedNanos)) {
+            asked.addAll(accused); // an answer shows that only its gossip is stalled
+        } else {
+            accused.forEach(asked::remove);
+        }
+        Predicate<Map<String, EntityLeaseVoter.Vote>> majorityMissesIt =
                 votes -> roles.isMajority(EntityLeaseVoter.agreeing(votes));
+        EntityLeaseVoter.Holder holder = new EntityLeaseVoter.Holder(uid);
         return group.questions()
-                .askAll(asked, EntityLeaseVoter.SILENT, new EntityLeaseVoter.Holder(uid), answerTimeout(), silent)
+                .askAll(asked, EntityLeaseVoter.SILENT, holder, answerTimeout(), majorityMissesIt)
                 .thenApply(votes -> {
-                    if (silent.test(votes)) {
-                        return Optional.of("a majority");
+                    if (majorityMissesIt.test(votes)) {
+                        return Verdict.MISSED_BY_MAJORITY;
                     }
-                    Set<String> others = new HashSet<>(votes.keySet());
-                    boolean answers = others.removeAll(accused);
-                    boolean due = answers ? missedNanos >= scale.nanos(STALLED_GOSSIP_MILLIS) : linkBroken;
-                    return Optional.of("this node").filter(_ -> due && roles.isMajority(others));
+                    return judgeAlone(roles, accused, votes.keySet(), missedNanos);
                 });
+    }
+
+    /** Decides about a member that no majority misses. This node must reach a majority without it. */
+    private Verdict judgeAlone(Roles roles, List<String> accused, Set<String> answered, long missedNanos) {
+        Set<String> others = new HashSet<>(answered);
+        accused.forEach(others::remove);
+        if (!roles.isMajority(others)) {
+            return Verdict.STAYS;
+        }
+        boolean accusedAnswers = accused.stream().anyMatch(answered::contains);
+        boolean hasWaitedEnough = accusedAnswers ? isGossipStalled(missedNanos) : isLinkBroken(missedNanos);
+        return hasWaitedEnough ? Verdict.MISSED_BY_THIS_NODE : Verdict.STAYS;
+    }
+
+    private boolean isLinkBroken(long missedNanos) {
+        return missedNanos >= scale.nanos(BROKEN_LINK_MILLIS);
+    }
+
+    private boolean isGossipStalled(long missedNanos) {
+        return missedNanos >= scale.nanos(STALLED_GOSSIP_MILLIS);
     }
 
     private Duration answerTimeout() {

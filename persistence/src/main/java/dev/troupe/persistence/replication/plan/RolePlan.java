@@ -1,8 +1,10 @@
 package dev.troupe.persistence.replication.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -16,41 +18,66 @@ import java.util.stream.Stream;
 public record RolePlan(Set<String> wanted, Set<String> live, Set<String> serving) {
     private static final List<Integer> SIZES = List.of(3, 5);
 
-    /** @param leader hands the lead over before it leaves */
+    /**
+     * Returns the first possible change after which the live members are still a majority; empty if there is none.
+     *
+     * @param leader the member that leads; it is not removed, because it hands the lead over first
+     */
     public Optional<Roles> next(Roles roles, String leader) {
-        if (!roles.formerVoters().isEmpty()) {
+        boolean isChangeUnderWay = !roles.formerVoters().isEmpty();
+        if (isChangeUnderWay) {
             return Optional.empty();
         }
-        // A removed member needs the log until it has handed its objects over.
-        Stream<Roles> removals = Stream.concat(roles.voters().stream(), roles.listeners().stream())
-                .filter(member -> !wanted.contains(member) && !serving.contains(member) && !member.equals(leader))
-                .sorted()
-                .map(roles::without);
-        Stream<Roles> additions = wanted.stream()
-                .filter(member -> live.contains(member) && !roles.contains(member))
-                .sorted()
-                .map(roles::withListener);
-        return Stream.of(removals, additions, promotion(roles).stream())
-                .flatMap(changes -> changes)
-                .filter(changed -> changed.isMajority(live))
-                .findFirst();
+        List<Roles> changes = new ArrayList<>();
+        for (String member : leaving(roles, leader)) {
+            changes.add(roles.without(member));
+        }
+        for (String member : new TreeSet<>(wanted)) {
+            if (live.contains(member) && !roles.contains(member)) {
+                changes.add(roles.withListener(member));
+            }
+        }
+        List<String> candidates = candidatesForVote(roles);
+        if (canReachNextSize(roles.voters().size(), candidates.size())) {
+            changes.add(roles.withVoter(candidates.getFirst()));
+        }
+        return changes.stream().filter(changed -> changed.isMajority(live)).findFirst();
     }
 
-    private Optional<Roles> promotion(Roles roles) {
-        List<String> candidates = roles.listeners().stream()
+    /** A removed member that still serves stays, because it needs the log until it has handed its objects over. */
+    private List<String> leaving(Roles roles, String leader) {
+        return Stream.concat(roles.voters().stream(), roles.listeners().stream())
+                .filter(member -> !wanted.contains(member) && !serving.contains(member))
+                .filter(member -> !member.equals(leader))
+                .sorted()
+                .toList();
+    }
+
+    private List<String> candidatesForVote(Roles roles) {
+        return roles.listeners().stream()
                 .filter(member -> wanted.contains(member) && serving.contains(member))
                 .sorted()
                 .toList();
-        int voters = roles.voters().size();
-        return SIZES.stream().anyMatch(size -> voters < size && voters + candidates.size() >= size)
-                ? Optional.of(roles.withVoter(candidates.getFirst()))
-                : Optional.empty();
+    }
+
+    /** An even number of voters tolerates no more failures than one voter less, so a promotion must lead to three or five. */
+    private static boolean canReachNextSize(int voters, int candidates) {
+        for (int size : SIZES) {
+            if (voters < size) {
+                return voters + candidates >= size;
+            }
+        }
+        return false;
     }
 
     /** Whether no change is left, even if all wanted members serve. */
     public static boolean isSettled(Roles roles, Set<String> wanted) {
-        return !roles.voters().isEmpty()
-                && roles.formerVoters().isEmpty()
-                && new RolePlan(wanted, wanted, wanted).next(roles, "").isEmpty();
+        boolean areRolesKnown = !roles.voters().isEmpty();
+        boolean isChangeUnderWay = !roles.formerVoters().isEmpty();
+        if (!areRolesKnown || isChangeUnderWay) {
+            return false;
+        }
+        RolePlan ifAllServe = new RolePlan(wanted, wanted, wanted);
+        return ifAllServe.next(roles, "").isEmpty();
     }
 }
