@@ -131,9 +131,9 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
 
     private void workloadChanged(Change change, Consumer<ResourceKey> queue) {
         StoredObject object = change.object();
-        if (change.type() != Change.Type.DELETED && ReloadRules.isReloader(object)
-                ? reloaders.add(object.key())
-                : reloaders.remove(object.key())) {
+        boolean isReloader = change.type() != Change.Type.DELETED && ReloadRules.isReloader(object);
+        boolean reloadersChanged = isReloader ? reloaders.add(object.key()) : reloaders.remove(object.key());
+        if (reloadersChanged) {
             queueAll(null, queue);
         }
         GuardedWorkload workload = new GuardedWorkload(object);
@@ -197,9 +197,13 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
         Instant now = context.clock().instant();
         WorkloadGuard memory = memory(workload.key());
         WorkloadGuard.Restart restart = memory.restart(workload, rules, notes.running(), now);
-        GuardNotes restarted = notes.with(restart.running(), notes.images(), notes.guarding());
-        GuardNotes next = setting.map(asked -> memory.guard(workload, asked, restarted, revision, now))
-                .orElse(notes.with(restart.running(), Map.of(), null));
+        GuardNotes next;
+        if (setting.isPresent()) {
+            GuardNotes restarted = notes.with(restart.running(), notes.images(), notes.guarding());
+            next = memory.guard(workload, setting.get(), restarted, revision, now);
+        } else {
+            next = notes.with(restart.running(), Map.of(), null);
+        }
         Guarding guard = next.guarding();
         if (guard == null) {
             memory.unguarded();
@@ -207,11 +211,21 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
         if (!next.equals(loaded.notes())) {
             return save(workload.object(), loaded, next);
         }
-        boolean waits = guard != null && (!(guard instanceof GuardNotes.Idle) || guard.hold() != null);
-        ReconcileResult later = ReconcileResult.again(waits ? RolloutEvidence.LOOK_EVERY : null)
+        ReconcileResult later = ReconcileResult.again(needsPolling(guard) ? RolloutEvidence.LOOK_EVERY : null)
                 .and(ReconcileResult.again(restart.again()));
-        return (restart.cause() == null ? reports.show(workload, guard) : restart(workload, restart.cause()))
-                .thenApply(later::and);
+        if (restart.cause() != null) {
+            return restart(workload, restart.cause()).thenApply(later::and);
+        }
+        return reports.show(workload, guard).thenApply(later::and);
+    }
+
+    /** Whether the state of the guard can change as time passes, without a change of any object that queues it. */
+    private static boolean needsPolling(@Nullable Guarding guard) {
+        if (guard == null) {
+            return false;
+        }
+        boolean isIdle = guard instanceof GuardNotes.Idle;
+        return !isIdle || guard.hold() != null;
     }
 
     private CompletionStage<ReconcileResult> restart(GuardedWorkload workload, StoredObject config) {

@@ -20,6 +20,7 @@ import dev.troupe.workload.guard.plan.GuardedWorkload;
 import dev.troupe.workload.guard.plan.ImagePins;
 import dev.troupe.workload.guard.plan.ReloadRules;
 import dev.troupe.workload.guard.plan.RolloutEvidence;
+import dev.troupe.workload.guard.plan.RunningImages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,10 +108,7 @@ final class WorkloadGuard {
                 }
             }
         }
-        if (newest == null
-                || templateChange > newest.revision()
-                || stamp(newest)
-                        .equals(ObjectMetaView.of(workload.template()).annotation(GuardedWorkload.RESTARTED_FOR))) {
+        if (newest == null || hasRestartedFor(workload, newest)) {
             restartDue = null;
             return new Restart(present, null, null);
         }
@@ -120,6 +118,15 @@ final class WorkloadGuard {
         return restartDue.isAfter(now)
                 ? new Restart(kept, null, Duration.between(now, restartDue))
                 : new Restart(kept, newest, null);
+    }
+
+    /** Any later change of the template has restarted the pods too. */
+    private boolean hasRestartedFor(GuardedWorkload workload, StoredObject config) {
+        if (templateChange > config.revision()) {
+            return true;
+        }
+        String lastRestart = ObjectMetaView.of(workload.template()).annotation(GuardedWorkload.RESTARTED_FOR);
+        return stamp(config).equals(lastRestart);
     }
 
     /** The value of {@link GuardedWorkload#RESTARTED_FOR}. */
@@ -148,12 +155,16 @@ final class WorkloadGuard {
     GuardNotes guard(GuardedWorkload workload, GuardSetting setting, GuardNotes notes, long revision, Instant now) {
         Guarding before = notes.guarding();
         Setup present = setup(workload);
-        // The annotation may have come with the change.
-        GuardedWorkload earlier = templateChange > knownTemplateChange ? beforeTemplateChange : null;
-        knownTemplateChange = before == null ? knownTemplateChange : templateChange;
+        Setup good = present;
+        if (before != null) {
+            knownTemplateChange = templateChange;
+        } else if (templateChange > knownTemplateChange && beforeTemplateChange != null) {
+            // The annotation may have come together with a new template, so a new guard begins with the template before
+            // it.
+            good = setup(beforeTemplateChange);
+        }
         undoAttempts = 0;
-        Guarding armed =
-                GuardSteps.armed(before, setting, before != null || earlier == null ? present : setup(earlier), now);
+        Guarding armed = GuardSteps.armed(before, setting, good, now);
         Duration window = setting.window();
         if (window == null) {
             return notes.with(notes.running(), Map.of(), armed);
@@ -165,21 +176,27 @@ final class WorkloadGuard {
                 now);
         if (guard.hold() instanceof Hold hold) {
             Duration age = Duration.between(Instant.ofEpochMilli(guard.report().at()), now);
-            guard = RolloutHolds.lasts(hold, age, context.feed(), workload) ? guard : GuardSteps.release(guard);
+            if (!RolloutHolds.lasts(hold, age, context.feed(), workload)) {
+                guard = GuardSteps.release(guard);
+            }
         }
         GuardScene scene =
                 GuardScene.read(context.feed(), workload, guard.good().template(), failedPods, now);
-        var images = ImagePins.remember(notes.images(), guard, scene);
+        Map<String, RunningImages> images = ImagePins.remember(notes.images(), guard, scene);
         Map<String, String> pins = ImagePins.moved(images, guard, scene);
         if (guard instanceof Watching watching) {
             GuardFinding finding = look(watching, scene, armed instanceof Watching, window, now);
-            if (restartDue == null || GuardSteps.watchesTemplate(guard)) { // else the restart belongs to this change
+            // A change of ConfigMaps and Secrets alone is not judged before the restart that belongs to it.
+            boolean awaitsRestart = restartDue != null && !GuardSteps.watchesTemplate(guard);
+            if (!awaitsRestart) {
                 guard = GuardSteps.judge(
                         watching, finding, pins, revision, () -> RolloutHolds.begin(context.feed(), workload), now);
             }
         } else {
             observation = null;
-            guard = guard instanceof Recovering after ? GuardSteps.recover(after, scene, pins, window, now) : guard;
+            if (guard instanceof Recovering recovering) {
+                guard = GuardSteps.recover(recovering, scene, pins, window, now);
+            }
         }
         return notes.with(notes.running(), images, guard);
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param author of the annotation that asks for the guard
  * @param pauseAuthor of the annotation that asks to pause syncs
  * @param running the digests of the ConfigMaps and Secrets with which the pods were last restarted
- * @param images what {@link ImagePins#remember} has returned
+ * @param images what the pods run, by the hashes of their templates; see {@link ImagePins#remember}
  * @param guarding null without a guard, and for a namespace
  */
 public record GuardNotes(
@@ -28,7 +28,7 @@ public record GuardNotes(
         @Nullable Author author,
         @Nullable Author pauseAuthor,
         Map<String, String> running,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Map<String, String>> images,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, RunningImages> images,
         @Nullable Guarding guarding) {
     public static GuardNotes none(String uid) {
         return new GuardNotes(uid, null, null, Map.of(), Map.of(), null);
@@ -145,9 +145,15 @@ public record GuardNotes(
         /** A stored state has no name; its fields tell which one it is. */
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         static Guarding read(Map<String, Object> stored) {
-            Class<? extends Guarding> state = stored.get("watched") != null
-                    ? (stored.get("sentence") != null ? Undoing.class : Watching.class)
-                    : (stored.get("undo") != null ? Recovering.class : Idle.class);
+            Class<? extends Guarding> state;
+            if (stored.get("watched") != null) {
+                boolean isUndoDecided = stored.get("sentence") != null;
+                state = isUndoDecided ? Undoing.class : Watching.class;
+            } else if (stored.get("undo") != null) {
+                state = Recovering.class;
+            } else {
+                state = Idle.class;
+            }
             return Json.mapper().convertValue(stored, state);
         }
     }
@@ -196,7 +202,7 @@ public record GuardNotes(
     }
 
     public GuardNotes with(
-            Map<String, String> digests, Map<String, Map<String, String>> ids, @Nullable Guarding other) {
-        return new GuardNotes(uid, author, pauseAuthor, digests, ids, other);
+            Map<String, String> digests, Map<String, RunningImages> otherImages, @Nullable Guarding other) {
+        return new GuardNotes(uid, author, pauseAuthor, digests, otherImages, other);
     }
 }

@@ -75,7 +75,7 @@ public record GuardPod(StoredObject object, String template, boolean excused, bo
     }
 
     /** For each image without a digest, a name for the content that runs. A loaded image has only the runtime's ID. */
-    Map<String, String> images() {
+    RunningImages images() {
         Map<String, String> images = new TreeMap<>();
         for (ContainerView container : createdContainers()) {
             String id = status().containerStatus(container.name()).imageID();
@@ -83,7 +83,7 @@ public record GuardPod(StoredObject object, String template, boolean excused, bo
             images.put(container.image(), digest < 0 ? id : container.image() + id.substring(digest));
         }
         images.keySet().removeIf(name -> name.contains("@"));
-        return images;
+        return new RunningImages(images);
     }
 
     private List<ContainerView> createdContainers() {

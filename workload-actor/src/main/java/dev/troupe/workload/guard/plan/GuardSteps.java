@@ -47,16 +47,21 @@ public final class GuardSteps {
     /** The guard's first state, or the same one if the setting is as valid as before. */
     public static Guarding armed(@Nullable Guarding before, GuardSetting setting, Setup good, Instant now) {
         boolean valid = setting.window() != null;
-        if (before != null
-                && (valid
-                        ? before.report().phase() != GuardPhase.INVALID
-                        : before.report().message().equals(setting.complaint()))) {
+        if (before != null && reportFits(before.report(), setting)) {
             return before;
         }
         Report report = valid
                 ? report(GuardPhase.ARMED, "The next change will be watched.", now)
                 : report(GuardPhase.INVALID, setting.complaint(), now);
         return new Idle(good, report, null, before == null ? List.of() : before.undone());
+    }
+
+    private static boolean reportFits(Report report, GuardSetting setting) {
+        boolean valid = setting.window() != null;
+        if (valid) {
+            return report.phase() != GuardPhase.INVALID;
+        }
+        return report.message().equals(setting.complaint());
     }
 
     /**

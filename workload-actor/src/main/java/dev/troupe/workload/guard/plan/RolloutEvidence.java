@@ -45,10 +45,18 @@ public final class RolloutEvidence {
     private final Map<String, Tally> tallies = new HashMap<>();
     private @Nullable Instant lastLook;
     private Duration clock = Duration.ZERO;
+
+    /** The reading of the clock when the rollout last made progress. */
     private Duration progress = Duration.ZERO;
+
+    /** For how long the finished rollout has run without a failure of a new pod. */
     private Duration calm = Duration.ZERO;
+
     private Duration withoutPods = Duration.ZERO;
+
+    /** For how long there has been evidence against the change without a break. */
     private Duration accused = Duration.ZERO;
+
     private List<GuardPod> evicted = List.of();
     private Instant forgivenUntil;
     private long mostReady;
@@ -133,23 +141,31 @@ public final class RolloutEvidence {
             forgivenUntil = now;
             fresh.forEach(pod -> of(pod).forgive(clock));
             // Failures that prove nothing against a change do not let it pass either.
-            calm = requests.charge(fresh, _ -> clock, recent).isPresent() ? Duration.ZERO : calm;
+            if (requests.charge(fresh, _ -> clock, recent).isPresent()) {
+                calm = Duration.ZERO;
+            }
         }
         advance(scene, fresh, now);
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
         withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
         Optional<GuardFinding.Failed> charge = charge(scene, fresh, window, recent);
-        accused = charge.isPresent() && (!resumed || clock.compareTo(FIRST_CONTACT) > 0)
-                ? accused.plus(step)
-                : Duration.ZERO;
-        if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
-            return charge.get();
+        boolean lostNodesAreKnown = !resumed || clock.compareTo(FIRST_CONTACT) > 0;
+        if (charge.isPresent() && lostNodesAreKnown) {
+            accused = accused.plus(step);
+            if (accused.compareTo(CONFIRMATION) > 0) {
+                return charge.get();
+            }
+        } else {
+            accused = Duration.ZERO;
         }
         boolean observable = !fresh.isEmpty() || scene.pods().stream().noneMatch(this::isNew);
-        calm = rolledOut && observable ? calm.plus(step) : calm;
-        return charge.isPresent()
-                ? new GuardFinding.Open(false, requests.oldErrorPercent())
-                : withoutCharge(fresh, window, scene.workload().minReady(), now);
+        if (rolledOut && observable) {
+            calm = calm.plus(step);
+        }
+        if (charge.isPresent()) {
+            return new GuardFinding.Open(false, requests.oldErrorPercent());
+        }
+        return withoutCharge(fresh, window, scene.workload().minReady(), now);
     }
 
     private GuardFinding withoutCharge(List<GuardPod> fresh, Duration window, Duration minReady, Instant now) {

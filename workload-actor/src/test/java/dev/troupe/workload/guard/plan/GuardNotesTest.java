@@ -3,6 +3,7 @@ package dev.troupe.workload.guard.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class GuardNotesTest {
@@ -15,5 +16,17 @@ class GuardNotesTest {
         assertThat(written.at("/watched/sound").asBoolean()).isTrue();
         assertThat(written.at("/sentence/evidence").asText()).isEqualTo("pods crash");
         assertThat(written.toString()).doesNotContainIgnoringCase("healthy", "decision");
+    }
+
+    @Test
+    void storesTheImagesOfATemplateAsABareMap() {
+        var stored = Json.read("""
+                {"images": {"hash": {"web:1": "web:1@sha256:a"}, "pinned": {}}}""");
+        GuardNotes notes = Json.as(stored, GuardNotes.class);
+        assertThat(notes.images())
+                .containsEntry("hash", new RunningImages(Map.of("web:1", "web:1@sha256:a")))
+                .containsEntry("pinned", RunningImages.NONE);
+        assertThat(Json.toTree(notes).path("images")).isEqualTo(stored.path("images"));
+        assertThat(Json.as(Json.object(), GuardNotes.class).images()).isEmpty();
     }
 }
