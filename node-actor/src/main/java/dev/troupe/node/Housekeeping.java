@@ -54,7 +54,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private int failures;
     private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(false);
 
-    /** The need for which data has given way for this measurement, as far as it can; null for none. */
+    /** The need for which expendable data has already been deleted during this check; null for none. */
     private @Nullable Need reclaimedFor;
 
     private boolean awaitsReclaim;
@@ -217,8 +217,13 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                 .filter(image -> !current.failed().contains(image.id()))
                 .toList();
         Optional<ImageFacts> outdated = unused.nextOutdated(left, seen.used());
-        boolean needsRoom = current.needsRoom(seen.files().space(), settings.images(), imagesShort);
-        return outdated.isPresent() || !needsRoom ? outdated : unused.next(left, seen.used());
+        if (outdated.isPresent()) {
+            return outdated;
+        }
+        if (current.needsRoom(seen.files().space(), settings.images(), imagesShort)) {
+            return unused.next(left, seen.used());
+        }
+        return Optional.empty();
     }
 
     private void remove(ImageFacts image) {

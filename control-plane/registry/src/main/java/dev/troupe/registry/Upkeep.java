@@ -92,14 +92,20 @@ public final class Upkeep {
         threads.scheduleWithFixedDelay(() -> attempt("discard", uploads::discardAbandoned), 1, 1, TimeUnit.MINUTES);
         threads.scheduleWithFixedDelay(() -> attempt("fetch", this::catchUp), 0, 1, TimeUnit.MINUTES);
         threads.scheduleWithFixedDelay(() -> attempt("back up", this::backUp), 1, 1, TimeUnit.MINUTES);
-        long minutes = settings.keepUnused().isZero()
-                ? 60
-                : Math.clamp(settings.keepUnused().toMinutes(), 1, 60);
-        threads.scheduleWithFixedDelay(() -> attempt("collect", this::collect), 1, minutes, TimeUnit.MINUTES);
+        threads.scheduleWithFixedDelay(
+                () -> attempt("collect", this::collect), 1, minutesBetweenCollections(), TimeUnit.MINUTES);
         end.thenRun(() -> {
             threads.shutdownNow();
             replicas.close();
         });
+    }
+
+    private long minutesBetweenCollections() {
+        boolean keepsImagesForEver = settings.keepUnused().isZero();
+        if (keepsImagesForEver) {
+            return 60;
+        }
+        return Math.clamp(settings.keepUnused().toMinutes(), 1, 60);
     }
 
     private static void attempt(String action, Task task) {
@@ -127,8 +133,14 @@ public final class Upkeep {
         STORED.set((double) store.bytes());
     }
 
+    /** Returns the archive if the registry is backed up, and this node is the one that writes the backups. */
     private Optional<BlobArchive> ownArchive() {
-        return around.archive().filter(_ -> settings.backup() && around.ships().getAsBoolean());
+        Optional<BlobArchive> archive = around.archive();
+        if (archive.isEmpty() || !settings.backup()) {
+            return Optional.empty();
+        }
+        boolean writesBackups = around.ships().getAsBoolean();
+        return writesBackups ? archive : Optional.empty();
     }
 
     void backUp() throws IOException {
@@ -169,14 +181,18 @@ public final class Upkeep {
         }
         Optional<BlobArchive> archive = ownArchive();
         if (archive.isPresent()) {
-            archive.get()
-                    .expire(
-                            deleted.stream().map(Blob::toString).toList(),
-                            now,
-                            name -> Blob.parse(name)
-                                    .filter(blob -> !needed.contains(blob) && !store.has(blob))
-                                    .isPresent());
+            List<String> deletedNames = deleted.stream().map(Blob::toString).toList();
+            archive.get().expire(deletedNames, now, name -> isOnlyInArchive(name, needed));
         }
+    }
+
+    /** Whether a file of the archive is a blob that no image needs, and that this node does not have either. */
+    private boolean isOnlyInArchive(String name, Set<Blob> needed) {
+        Optional<Blob> blob = Blob.parse(name);
+        if (blob.isEmpty()) {
+            return false;
+        }
+        return !needed.contains(blob.get()) && !store.has(blob.get());
     }
 
     private void collectImages(Instant now) {

@@ -21,6 +21,12 @@ import java.util.stream.Stream;
  */
 public record ImageCollection(
         boolean regular, int usedPercent, long toFree, long freed, Set<String> failed, List<String> complaints) {
+    /** The goal of a collection that removes only outdated images. */
+    private static final long NOTHING = 0;
+
+    /** The goal if the number of bytes does not tell how many images must go, as when inodes are scarce. */
+    private static final long AS_MUCH_AS_POSSIBLE = Long.MAX_VALUE;
+
     private static final long KIBI = 1024;
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 
@@ -28,15 +34,26 @@ public record ImageCollection(
      * @param full whether to remove images until there is enough space; otherwise only outdated ones are removed
      */
     public static ImageCollection begin(boolean regular, boolean full, DiskSpace space, ImageGarbage.Policy policy) {
-        long tooMuch = ImageGarbage.bytesToFree(space, policy);
-        // If inodes are scarce, bytes do not tell how many images must be removed.
-        long toFree = full ? tooMuch > 0 ? tooMuch : Long.MAX_VALUE : 0;
+        long toFree = full ? goal(space, policy) : NOTHING;
         return new ImageCollection(regular, ImageGarbage.usedPercent(space), toFree, 0, Set.of(), List.of());
     }
 
-    /** Whether more images must be removed. A file system may report the freed space late. */
+    private static long goal(DiskSpace space, ImageGarbage.Policy policy) {
+        long excessBytes = ImageGarbage.bytesToFree(space, policy);
+        return excessBytes > 0 ? excessBytes : AS_MUCH_AS_POSSIBLE;
+    }
+
+    /** Whether more images must be removed. */
     public boolean needsRoom(DiskSpace space, ImageGarbage.Policy policy, boolean shortage) {
-        return toFree > 0 && freed < toFree && (shortage || ImageGarbage.bytesToFree(space, policy) > 0);
+        if (toFree == NOTHING) {
+            return false;
+        }
+        // The sizes of the removed images count first, because a file system may report the freed space late.
+        if (freed >= toFree) {
+            return false;
+        }
+        boolean isAboveLowThreshold = ImageGarbage.bytesToFree(space, policy) > 0;
+        return shortage || isAboveLowThreshold;
     }
 
     public ImageCollection removed(long bytes) {
@@ -52,11 +69,12 @@ public record ImageCollection(
 
     /** The errors of removing images, in a kubelet's words; empty if there are none. */
     public Optional<String> removalFailure() {
-        return complaints.isEmpty()
-                ? Optional.empty()
-                : Optional.of("wanted to free " + toFree + " bytes, but freed " + freed
-                        + " bytes space with errors in image deletion: "
-                        + (complaints.size() == 1 ? complaints.getFirst() : complaints.toString()));
+        if (complaints.isEmpty()) {
+            return Optional.empty();
+        }
+        String errors = complaints.size() == 1 ? complaints.getFirst() : complaints.toString();
+        return Optional.of("wanted to free " + toFree + " bytes, but freed " + freed
+                + " bytes space with errors in image deletion: " + errors);
     }
 
     /** Why there is still too little space, in a kubelet's words. */
