@@ -176,8 +176,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     }
 
     private void schedule(PodInfo pod) {
-        DeviceAttempt search =
-                nodes.devices().concerns(pod, nodes) ? nodes.devices().begin(pod) : null;
+        DeviceAttempt search = nodes.needsDevices(pod) ? nodes.devices().begin(pod) : null;
         if (search != null && search.isEarly()) {
             queue.refused(pod.uid(), EnumSet.of(ClusterEvent.DEVICES), clock.instant());
             devices.watch(pod, search);

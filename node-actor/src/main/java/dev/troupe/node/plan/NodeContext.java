@@ -1,7 +1,6 @@
 package dev.troupe.node.plan;
 
 import dev.troupe.node.plan.config.Confinement;
-import dev.troupe.node.plan.config.DnsPlan;
 import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.plan.config.Swap;
 import dev.troupe.node.plan.node.NodeFeatures;
@@ -14,10 +13,10 @@ import java.util.Map;
  * The node's properties that its pods need.
  *
  * @param name the Node object's name
- * @param addresses the node's, the primary first
+ * @param addresses the addresses of the node, the primary one first
  * @param clusterDns servers for ClusterFirst; empty if the cluster has no DNS
  * @param clusterDomain {@code cluster.local}
- * @param hostDns for pods that use their node's DNS settings, see {@link DnsPlan#ofNode}
+ * @param hostDns the DNS settings for pods that use those of their node
  * @param hostsFile the node's own /etc/hosts
  * @param cgroupRoot the parent of the pods' control groups, as {@code /troupe/node-1}
  * @param memoryBytes the node's capacity

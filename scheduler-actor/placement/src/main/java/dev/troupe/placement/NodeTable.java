@@ -77,6 +77,11 @@ public final class NodeTable {
         return devices;
     }
 
+    /** Whether the pod needs ResourceClaims, or may get an extended resource from a class of devices. */
+    public boolean needsDevices(PodInfo pod) {
+        return devices.concerns(pod, scalarNames);
+    }
+
     /** Whether a pod on any node uses the claim. */
     public boolean isInUse(ResourceKey claim) {
         return claimsInUse.containsKey(claim);

@@ -3,8 +3,8 @@ package dev.troupe.placement.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.placement.NodeTable;
 import dev.troupe.placement.PodInfo;
+import dev.troupe.placement.ScalarResourceIndex;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,9 +132,9 @@ public final class DeviceTable {
     }
 
     /** Whether the pod needs claims, or may get an extended resource from a class. Allocates nothing. */
-    public boolean concerns(PodInfo pod, NodeTable nodes) {
+    public boolean concerns(PodInfo pod, ScalarResourceIndex scalarNames) {
         for (int scalar : pod.requests().scalars()) {
-            if (classOfResource.containsKey(nodes.scalarName(scalar)) || extendedClaims.containsKey(pod.uid())) {
+            if (classOfResource.containsKey(scalarNames.name(scalar)) || extendedClaims.containsKey(pod.uid())) {
                 return true;
             }
         }

@@ -23,7 +23,7 @@ public final class DynamicResourcesFit implements Filter {
 
     @Override
     public boolean concerns(PodInfo pod, NodeTable nodes) {
-        return nodes.devices().concerns(pod, nodes);
+        return nodes.needsDevices(pod);
     }
 
     @Override
