@@ -98,21 +98,4 @@ public record SandboxConfig(
                 other,
                 runtimeHandler);
     }
-
-    /** The same sandbox below another control group. */
-    public SandboxConfig withCgroupParent(String other) {
-        return new SandboxConfig(
-                identity,
-                hostname,
-                logDirectory,
-                dns,
-                portMappings,
-                labels,
-                annotations,
-                other,
-                sysctls,
-                resources,
-                security,
-                runtimeHandler);
-    }
 }

@@ -28,7 +28,6 @@ import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -187,31 +186,7 @@ class ITAgentOnContainerd {
                         new NodeAccess.LogRequest(key(name), "", false, previous, false, null, null, null))
                 .toCompletableFuture()
                 .get(1, TimeUnit.MINUTES);
-        CompletableFuture<String> all = new CompletableFuture<>();
-        publisher.subscribe(new Flow.Subscriber<>() {
-            private final StringBuilder text = new StringBuilder();
-
-            @Override
-            public void onSubscribe(Flow.Subscription subscription) {
-                subscription.request(Long.MAX_VALUE);
-            }
-
-            @Override
-            public void onNext(ByteBuffer chunk) {
-                text.append(StandardCharsets.UTF_8.decode(chunk));
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                all.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onComplete() {
-                all.complete(text.toString());
-            }
-        });
-        return all.get(1, TimeUnit.MINUTES);
+        return PublishedText.of(publisher);
     }
 
     @Test
