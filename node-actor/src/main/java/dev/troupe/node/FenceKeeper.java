@@ -41,7 +41,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
     /** A restart is over when the lease has lasted this long since its grant. */
     static final Duration STEADY = Duration.ofSeconds(30);
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(2);
 
     /** How long a node that stops waits for its grace. It renews its lease meanwhile. */
     private static final long GRACE_WAIT_MILLIS = 15_000;
@@ -67,7 +67,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
 
     private record PodChanged(StoredObject pod) implements Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
     /** @param failure why the feed is not up to date; null if it is */
     private record CaughtUp(@Nullable Throwable failure) implements Command {}
@@ -76,7 +76,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
 
     static Behavior<Command> create(NodeAgent.Parts parts, ExclusivePodFence fence) {
         Behavior<Command> keeper = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Look(), LOOK_EVERY);
+            timers.startTimerWithFixedDelay(new Reconcile(), RECONCILE_INTERVAL);
             return new FenceKeeper(context, parts, fence);
         }));
         return Behaviors.supervise(keeper).onFailure(BackOff.HOST.restart());
@@ -90,10 +90,10 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
         this.pods = FeedFilter.of(Resources.PODS).onNode(node.name());
         this.steadySince = parts.clock().instant();
         ActorRef<Command> self = context.getSelf();
-        self.tell(new Look());
+        self.tell(new Reconcile());
         ChangeFeed feed = parts.feed();
         subscriptions.add(
-                feed.follow(FeedFilter.of(Resources.NODES).named(node.name()), change -> self.tell(new Look())));
+                feed.follow(FeedFilter.of(Resources.NODES).named(node.name()), change -> self.tell(new Reconcile())));
         subscriptions.add(feed.follow(pods, change -> self.tell(new PodChanged(change.object()))));
         this.shutdownTask = CoordinatedShutdown.get(context.getSystem())
                 .addCancellableTask(CoordinatedShutdown.PhaseServiceRequestsDone(), "exclusive-pods", () -> {
@@ -123,7 +123,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
         switch (command) {
             case PodChanged(StoredObject pod) ->
                 fence.refresh(pod.key(), pod.header().uid());
-            case Look look -> parts.feed().find(node).ifPresent(this::look);
+            case Reconcile reconcile -> parts.feed().find(node).ifPresent(this::reconcile);
             case CaughtUp caughtUp -> reportStops(caughtUp.failure());
             case Stopping(CompletableFuture<Done> protectedPods) -> stopping.add(protectedPods);
         }
@@ -137,7 +137,7 @@ final class FenceKeeper extends AbstractBehavior<FenceKeeper.Command> {
         return this;
     }
 
-    private void look(StoredObject own) {
+    private void reconcile(StoredObject own) {
         Instant now = parts.clock().instant();
         String seen = own.equals(lastSeen) ? grant : RestartGrace.grant(own);
         lastSeen = own;

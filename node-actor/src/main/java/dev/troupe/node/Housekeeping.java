@@ -62,7 +62,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look() implements Command {}
+    private record Check() implements Command {}
 
     private record Seen(UnusedImages.Listing listing) implements Command {}
 
@@ -90,7 +90,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         unused.giveWayFor(parts.disk());
         this.nextRegular = now().plus(REGULARLY);
         context.setLoggerName(Housekeeping.class);
-        look();
+        check();
     }
 
     @Override
@@ -100,7 +100,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look look -> look();
+            case Check check -> check();
             case Seen seen -> seen(seen.listing());
             case NotSeen notSeen -> notSeen(Failures.text(notSeen.why()));
             case Reclaimed reclaimed -> reclaimed(reclaimed);
@@ -109,7 +109,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         return this;
     }
 
-    private void look() {
+    private void check() {
         // Asked first, so that the listing does not have the containers of that pod.
         if (machine.hasPodLeft()) {
             pressure = pressure.podLeft();
@@ -194,7 +194,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
             if (result.hasHelped()) {
                 reclaimedFor = null; // more may be left to delete when a pod takes the space at once
             }
-            look();
+            check();
         }
     }
 
@@ -237,7 +237,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                     ? current.removed(removed.image().sizeBytes())
                     : current.notRemoved(removed.image().id(), Failures.text(removed.failure()));
         }
-        look();
+        check();
     }
 
     private void end(ImageCollection over, DiskSpace space, List<EvictionRanking.Shortage> shortages, Instant now) {
@@ -283,7 +283,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     private void again() {
         reclaimedFor = null;
-        timers.startSingleTimer("look", new Look(), parts.settings().relistInterval());
+        timers.startSingleTimer("check", new Check(), parts.settings().relistInterval());
     }
 
     private Instant now() {

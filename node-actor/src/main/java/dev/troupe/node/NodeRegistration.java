@@ -61,7 +61,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     private static final Duration RESOURCES_PAUSE = Duration.ofSeconds(1);
 
     /** How often a node that awaits a network plugin asks the runtime. */
-    private static final Duration PLUGIN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration PLUGIN_POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final ContainerRuntime runtime;
     private final PodAssignments assignments;
@@ -90,7 +90,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     sealed interface Command {}
 
     /** Compares the Node object with the machine now. */
-    record Look() implements Command {}
+    record Check() implements Command {}
 
     /** The control plane has set the node's Ready condition to Unknown. */
     private record Doubted() implements Command {}
@@ -174,8 +174,8 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
             }
         });
         assignments.whenNodeChanges(() -> self.tell(new ResourcesChanged()));
-        machine.whenVolumesChange(() -> self.tell(new Look()));
-        look();
+        machine.whenVolumesChange(() -> self.tell(new Check()));
+        check();
     }
 
     @Override
@@ -199,7 +199,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look look -> look();
+            case Check check -> check();
             case Doubted doubted -> contradict();
             case ResourcesChanged changed -> resourcesChanged();
             case PauseOver over -> {
@@ -225,7 +225,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     /** Writes the status once this node's lease is valid again: then the control plane can reach it. */
     private void contradict() {
         if (lease.valid()) {
-            look();
+            check();
         } else {
             timers.startSingleTimer("doubted", new Doubted(), RETRIES.first());
         }
@@ -235,11 +235,11 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         changedInPause = timers.isTimerActive(new PauseOver());
         if (!changedInPause) {
             timers.startSingleTimer(new PauseOver(), RESOURCES_PAUSE);
-            look();
+            check();
         }
     }
 
-    private void look() {
+    private void check() {
         getContext()
                 .pipeToSelf(
                         runtime.status(),
@@ -324,7 +324,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
         }
         lastPatch = patch;
         if (patch.isEmpty()) {
-            again(view.awaitsNetworkPlugin() ? PLUGIN_LOOKS : interval);
+            again(view.awaitsNetworkPlugin() ? PLUGIN_POLL_INTERVAL : interval);
             return;
         }
         tellTransitions(node, tree, patch);
@@ -378,7 +378,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     }
 
     private void again(Duration after) {
-        timers.startSingleTimer("look", new Look(), after);
+        timers.startSingleTimer("check", new Check(), after);
     }
 
     private WriteOptions options(Instant now) {

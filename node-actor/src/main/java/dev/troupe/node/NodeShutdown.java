@@ -116,7 +116,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
         this.agent = agent;
         this.done = done;
         this.limit = parts.clock().instant().plus(API_WAIT);
-        registration.tell(new NodeRegistration.Look());
+        registration.tell(new NodeRegistration.Check());
         context.getSelf().tell(new Poll());
     }
 
@@ -242,7 +242,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
                 .volumesInUse()
                 .containsAll(Json.texts(node().path("status").path("volumesInUse")));
         if (!reported) {
-            registration.tell(new NodeRegistration.Look());
+            registration.tell(new NodeRegistration.Check());
         }
         return reported;
     }

@@ -28,7 +28,7 @@ public final class PortCondition {
             new FailureLog(LoggerFactory.getLogger(PortCondition.class), "node-agent");
     private static final String TYPE = NodeKeys.PORTS_TAKEN;
 
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     private PortCondition() {}
 
@@ -47,8 +47,8 @@ public final class PortCondition {
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, node);
         system.scheduler()
                 .scheduleWithFixedDelay(
-                        LOOK_INTERVAL,
-                        LOOK_INTERVAL,
+                        CHECK_INTERVAL,
+                        CHECK_INTERVAL,
                         () -> feed.find(key)
                                 .map(StoredObject::tree)
                                 .flatMap(tree -> patch(tree, taken.get(), clock.instant()))

@@ -44,7 +44,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look() implements Command {}
+    private record Check() implements Command {}
 
     /** @param evictions their number when the measurement began */
     private record Measured(Shortage shortage, List<Candidate> candidates, int evictions) implements Command {}
@@ -56,7 +56,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
     /** @param agent receives the pods to evict */
     static Behavior<Command> create(NodeAgent.Parts parts, Machine machine, ActorRef<Victim> agent) {
         Behavior<Command> behavior = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Look(), INTERVAL);
+            timers.startTimerWithFixedDelay(new Check(), INTERVAL);
             return new PressureEviction(context, parts, machine, agent);
         }));
         return Behaviors.supervise(behavior).onFailure(BackOff.HOST.restart());
@@ -78,7 +78,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look look -> look();
+            case Check check -> check();
             case Measured measured -> evict(measured);
             case NotMeasured(var why) ->
                 getContext().getLog().warn("cannot choose a pod to evict: {}", Failures.text(why));
@@ -86,7 +86,7 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
         return this;
     }
 
-    private void look() {
+    private void check() {
         if (leaving != null) {
             // A hard threshold does not wait for the grace period that a soft one has given.
             boolean overtaken = leaving.urgency() == Urgency.SOFT

@@ -26,7 +26,7 @@ record AdminConf(Path certificates, String server, Pki pki) {
     private static final Executor AFTER_A_PAUSE =
             CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS, Thread::startVirtualThread);
 
-    /** Looks now, and again until {@code end} completes. A local cluster has no such file. */
+    /** Checks now, and again until {@code end} completes. A local cluster has no such file. */
     void keep(CompletionStage<?> end) {
         if (Files.exists(certificates.resolveSibling("node.conf"))
                 && !end.toCompletableFuture().isDone()) {

@@ -51,7 +51,7 @@ public record ControlCertificates(
         InstantSource clock)
         implements ControlCaRotation.OwnCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(ControlCertificates.class);
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(10);
+    private static final Duration FIRST_CHECK = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
     private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
     private static final Duration CA_WARNING = Duration.ofDays(365);
@@ -161,7 +161,7 @@ public record ControlCertificates(
                         () -> safely(() -> replaceRevoked(RevocationList.of(feed.find(RevocationList.KEY))))));
         system.scheduler()
                 .scheduleWithFixedDelay(
-                        FIRST_LOOK,
+                        FIRST_CHECK,
                         POLL_INTERVAL,
                         () -> Thread.startVirtualThread(() -> safely(this::renew)),
                         system.executionContext());

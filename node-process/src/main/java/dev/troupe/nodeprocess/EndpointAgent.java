@@ -73,11 +73,11 @@ record EndpointAgent(
                 : Optional.empty();
     }
 
-    /** Looks again and again until the node ends or restarts. */
+    /** Reconciles again and again until the node ends or restarts. */
     void start(CompletionStage<?> end) {
         AFTER_A_PAUSE.execute(() -> {
             try {
-                if (end.toCompletableFuture().isDone() || look()) {
+                if (end.toCompletableFuture().isDone() || reconcile()) {
                     return;
                 }
             } catch (RuntimeException e) {
@@ -88,7 +88,7 @@ record EndpointAgent(
     }
 
     /** Returns whether the node restarts. Blocks. */
-    boolean look() {
+    boolean reconcile() {
         if (open().isEmpty()) {
             return false;
         }

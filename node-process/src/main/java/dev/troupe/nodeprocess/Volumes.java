@@ -94,8 +94,8 @@ final class Volumes {
                 new LogMountPoints(state).show(folders.logs(), (source, target) -> bind(host.mounts(), source, target));
             }
             every(system, REGISTRATION, blocking, () -> {
-                drivers.look();
-                claims.look();
+                drivers.poll();
+                claims.poll();
             });
         }
         CsiVolumes csi = new CsiVolumes(node.name(), paths, drivers, lookup, host.mounts());

@@ -94,8 +94,8 @@ class EndpointAgentTest {
                         InstantSource.system()));
     }
 
-    private void look(String... names) {
-        List.of(names).forEach(name -> Objects.requireNonNull(agents.get(name)).look());
+    private void reconcile(String... names) {
+        List.of(names).forEach(name -> Objects.requireNonNull(agents.get(name)).reconcile());
     }
 
     private Map<String, String> states() {
@@ -106,16 +106,16 @@ class EndpointAgentTest {
     @Test
     void theyRestartOneAfterTheOtherAndOnlyOnce() throws IOException {
         append("b", "troupe.joining.endpoint = \"former:6443\"");
-        look("a", "b", "c", "b");
+        reconcile("a", "b", "c", "b");
         assertThat(restarts).containsExactly("a");
         assertThat(root.resolve("a/admin.conf")).hasContent("server: https://127.0.0.1:6443");
         start("a");
-        look("a", "b", "c");
+        reconcile("a", "b", "c");
         assertThat(restarts).containsExactly("a", "b");
         start("b");
-        look("b", "c");
+        reconcile("b", "c");
         start("c");
-        look("c", "b", "a");
+        reconcile("c", "b", "a");
         assertThat(restarts).isEqualTo(NAMES);
         assertThat(states().values()).containsOnly(EndpointOrder.DONE);
         assertThat(root.resolve("a/admin.conf")).hasContent("server: https://" + ENDPOINT);
@@ -123,14 +123,14 @@ class EndpointAgentTest {
                 .containsExactly(ENDPOINT, "127.0.0.90");
 
         cluster.remove(EndpointOrder.CONFIG_MAP);
-        look("a");
+        reconcile("a");
         assertThat(conf("a")).content().contains(ENDPOINT);
     }
 
     @Test
     void noneRestartsWhileTheMajorityNeedsIt() {
         ready("c", "Unknown");
-        look("a", "b");
+        reconcile("a", "b");
         ready("c", "True");
         journal = Optional.of(new JournalMembers(
                 1,
@@ -139,9 +139,9 @@ class EndpointAgentTest {
                         .map(name ->
                                 new JournalMembers.Member(name, "", JournalMembers.FOLLOWER, !name.equals("c"), null))
                         .toList()));
-        look("a", "b");
+        reconcile("a", "b");
         assertThat(restarts).isEmpty();
-        look("c");
+        reconcile("c");
         assertThat(restarts).containsExactly("c");
     }
 
@@ -150,10 +150,10 @@ class EndpointAgentTest {
         append("a", "troupe.joining.endpoint = \"mine:6443\"");
         append("b", "troupe {");
         ready("a", "Unknown");
-        look("a", "b", "c");
+        reconcile("a", "b", "c");
         append("c", "troupe.joining.endpoint = \"former:6443\"");
         ready("a", "True");
-        look("a", "b", "c");
+        reconcile("a", "b", "c");
         assertThat(restarts).isEmpty();
         assertThat(conf("a")).content().doesNotContain(ENDPOINT);
         assertThat(states().get("a")).contains("a setting of its own, [mine:6443]");
@@ -165,7 +165,7 @@ class EndpointAgentTest {
     void anOrderThatARestorationBringsBackIsIgnored() {
         cluster.skipToNextEra();
         ready("a", "Unknown");
-        look("a");
+        reconcile("a");
         assertThat(restarts).isEmpty();
         assertThat(conf("a")).content().doesNotContain(ENDPOINT);
     }

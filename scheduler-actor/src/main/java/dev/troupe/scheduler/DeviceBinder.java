@@ -235,7 +235,7 @@ final class DeviceBinder {
     }
 
     /** Ends what has waited for too long, and forgets pods that have left the queue. */
-    void lookOver() {
+    void recheck() {
         Map.copyOf(doubtful).forEach((entry, until) -> {
             if (!clock.instant().isBefore(until)) {
                 doubtful.remove(entry);

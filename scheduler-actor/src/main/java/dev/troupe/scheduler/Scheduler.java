@@ -46,7 +46,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private static final int CYCLES_AT_ONCE = 32;
 
     /** The interval at which the queue is checked for pods whose waiting time has passed. */
-    private static final Duration LOOK_OVER = Duration.ofSeconds(1);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final SchedulerSettings settings;
     private final ChangeFeed feed;
@@ -87,7 +87,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         record Continue() implements Command {}
 
         /** Checks the queue for pods whose waiting time has passed. */
-        record LookOver() implements Command {}
+        record Recheck() implements Command {}
     }
 
     public static Behavior<Command> create(
@@ -101,7 +101,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
 
     public static Behavior<Command> create(SchedulerSettings settings, Controller.Context context) {
         return Behaviors.setup(actor -> Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(new Command.LookOver(), LOOK_OVER);
+            timers.startTimerWithFixedDelay(new Command.Recheck(), RECHECK_INTERVAL);
             return new Scheduler(actor, settings, context);
         }));
     }
@@ -146,14 +146,14 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
             case Command.Bound(PodInfo pod, String node, var attempt, var refusal) ->
                 bound(pod, node, attempt, refusal);
             case Command.Continue() -> continuing = false;
-            case Command.LookOver() -> {
-                devices.lookOver();
+            case Command.Recheck() -> {
+                devices.recheck();
                 queue.timePassed(clock.instant());
                 metrics.pending(queue);
             }
         }
         if (synced) {
-            view.updateMoves(feed, command instanceof Command.LookOver);
+            view.updateMoves(feed, command instanceof Command.Recheck);
         }
         schedule();
     }

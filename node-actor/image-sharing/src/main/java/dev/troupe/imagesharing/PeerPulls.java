@@ -50,7 +50,7 @@ public final class PeerPulls implements ImagePuller {
     private static final int SOURCES = 3;
 
     private static final Duration LISTING_LIMIT = Duration.ofMinutes(1);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Parts parts;
     private final ContainerdContent content;
@@ -264,7 +264,7 @@ public final class PeerPulls implements ImagePuller {
             if (deadline.hasPassed()) {
                 throw new IOException("containerd does not list the image " + id + " under this name");
             }
-            Thread.sleep(LOOK);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 

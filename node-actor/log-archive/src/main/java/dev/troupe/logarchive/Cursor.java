@@ -83,7 +83,7 @@ final class Cursor implements AutoCloseable {
             }
             int end = text.indexOf('\n', position);
             if (end >= 0) {
-                look(position, end);
+                inspect(position, end);
                 position = end + 1;
             } else if (!fill()) {
                 return takeUnfinished();
@@ -93,7 +93,7 @@ final class Cursor implements AutoCloseable {
     }
 
     /** Looks at {@code TIME STREAM TAG TEXT}, where the tag P says that the line goes on. */
-    private void look(int start, int end) {
+    private void inspect(int start, int end) {
         int space = text.indexOf(' ', Math.min(start + 20, end), end);
         int tag = space + " stdout ".length();
         if (space < 0 || tag >= end) {

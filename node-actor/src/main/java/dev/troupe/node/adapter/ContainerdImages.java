@@ -25,7 +25,7 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
     private static final Duration IMPORT_LIMIT = Duration.ofHours(1);
 
     private static final Duration CRI_LIMIT = Duration.ofSeconds(10);
-    private static final long LOOK_NANOS = 2_000_000;
+    private static final long POLL_NANOS = 2_000_000;
 
     private final Path ctr;
     private final Path socket;
@@ -134,7 +134,7 @@ public final class ContainerdImages implements ImageStore, ImageMounts {
                         throw new IOException(name + " in " + file + " is not an image for this machine ("
                                 + System.getProperty("os.arch") + ")");
                     }
-                    LockSupport.parkNanos(LOOK_NANOS);
+                    LockSupport.parkNanos(POLL_NANOS);
                 }
             }
         } catch (CompletionException e) {

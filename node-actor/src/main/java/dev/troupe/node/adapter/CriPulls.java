@@ -19,7 +19,7 @@ final class CriPulls {
     /** The limit of containerd 1.7 and later. containerd 1.6 has none, nor has CRI-O by default. */
     static final Duration SILENCE_LIMIT = Duration.ofMinutes(5);
 
-    private static final int LOOKS = 10;
+    private static final int POLLS = 10;
 
     private final ImageServiceGrpc.ImageServiceFutureStub images;
     private final Supplier<BooleanSupplier> downloads;
@@ -46,19 +46,19 @@ final class CriPulls {
         return pull;
     }
 
-    /** Counts looks and not time, so that a pause of the whole machine ends no pull. */
-    private void watch(CompletableFuture<String> pull, BooleanSupplier progress, int silentLooks) {
-        if (silentLooks == LOOKS) {
+    /** Counts polls and not time, so that a pause of the whole machine ends no pull. */
+    private void watch(CompletableFuture<String> pull, BooleanSupplier progress, int silentPolls) {
+        if (silentPolls == POLLS) {
             pull.completeExceptionally(new RuntimeFailure(
                     RuntimeFailure.Kind.DEADLINE_EXCEEDED,
                     "the registry has sent nothing for " + GoDuration.text(silenceLimit)));
             return;
         }
         CompletableFuture.delayedExecutor(
-                        silenceLimit.toMillis() / LOOKS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                        silenceLimit.toMillis() / POLLS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(() -> {
                     if (!pull.isDone()) {
-                        watch(pull, progress, progress.getAsBoolean() ? 0 : silentLooks + 1);
+                        watch(pull, progress, progress.getAsBoolean() ? 0 : silentPolls + 1);
                     }
                 });
     }

@@ -26,7 +26,7 @@ final class RuntimeConnections implements BooleanSupplier {
     private static final Pattern PID = Pattern.compile("pid=(\\d+),");
     private static final Pattern RECEIVED = Pattern.compile("bytes_received:(\\d+)");
 
-    /** More processor time between two looks means that it unpacks. */
+    /** More processor time between two polls means that it unpacks. */
     private static final Duration BUSY = Duration.ofSeconds(2);
 
     private final Path socket;

@@ -37,8 +37,8 @@ final class SandboxNetwork {
         }
     };
 
-    private static final int LOOK_MILLIS = 50;
-    private static final int MAX_LOOKS = 200;
+    private static final int POLL_MILLIS = 50;
+    private static final int MAX_POLLS = 200;
 
     /** For a runtime that does not show its network, and reloads it in the background too. */
     private static final int BLIND_MILLIS = 1000;
@@ -74,7 +74,7 @@ final class SandboxNetwork {
         CompletionStage<Void> present = plugins.foreign() ? status.get().thenAccept(SandboxNetwork::require) : done();
         return present.thenCompose(_ -> plugins.prepare(config.annotations()))
                 .thenCompose(added -> added.filter(type -> !loaded.contains(type))
-                        .map(type -> awaitLoaded(type, MAX_LOOKS).thenRun(() -> loaded.add(type)))
+                        .map(type -> awaitLoaded(type, MAX_POLLS).thenRun(() -> loaded.add(type)))
                         .orElseGet(SandboxNetwork::done));
     }
 
@@ -85,7 +85,7 @@ final class SandboxNetwork {
         }
     }
 
-    private CompletionStage<Void> awaitLoaded(String type, int looks) {
+    private CompletionStage<Void> awaitLoaded(String type, int polls) {
         return status.get().thenCompose(answer -> {
             String shown = answer.getInfoOrDefault("cniconfig", "");
             if (shown.isEmpty()) {
@@ -94,12 +94,12 @@ final class SandboxNetwork {
             if (shown.contains("\"type\":\"" + type + '"')) {
                 return done();
             }
-            if (looks == 0) {
+            if (polls == 0) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.FAILED_PRECONDITION,
                         "the container runtime has not loaded the network configuration with the plugin " + type);
             }
-            return pause(LOOK_MILLIS).thenCompose(_ -> awaitLoaded(type, looks - 1));
+            return pause(POLL_MILLIS).thenCompose(_ -> awaitLoaded(type, polls - 1));
         });
     }
 

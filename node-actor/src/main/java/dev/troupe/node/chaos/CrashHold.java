@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** Keeps a node that has crashed on request from starting before the fault's end, although systemd restarts it at once. */
 public final class CrashHold {
     private static final Logger LOG = LoggerFactory.getLogger(CrashHold.class);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Path file;
 
@@ -38,7 +38,7 @@ public final class CrashHold {
         LOG.warn("chaos: this node starts in {} s, or when {} is deleted", wait.toSeconds(), file);
         long end = System.nanoTime() + wait.toNanos();
         while (System.nanoTime() - end < 0 && Files.exists(file)) {
-            LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         Files.deleteIfExists(file);
     }

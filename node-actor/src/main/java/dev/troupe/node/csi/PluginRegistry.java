@@ -37,7 +37,7 @@ public final class PluginRegistry implements CsiDrivers {
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(30));
 
     /** When a CSIDriver without a period is read again. It is often created or changed just after its driver has started. */
-    private static final BackOff PERIOD_LOOKS = new BackOff(Duration.ofSeconds(5), Duration.ofMinutes(5));
+    private static final BackOff LIMIT_CHECK_PAUSES = new BackOff(Duration.ofSeconds(5), Duration.ofMinutes(5));
 
     private static final long TIMEOUT_SECONDS = 10;
     private static final String CSI = "CSIPlugin";
@@ -104,7 +104,7 @@ public final class PluginRegistry implements CsiDrivers {
      * Registers new drivers, and removes those whose socket is gone. Blocks while a driver takes its time; calls of other
      * threads see to the other drivers meanwhile.
      */
-    public void look() {
+    public void poll() {
         try {
             for (Map.Entry<Path, String> socket : removeGone().entrySet()) {
                 if (claim(socket.getKey())) {
@@ -153,7 +153,7 @@ public final class PluginRegistry implements CsiDrivers {
     }
 
     private static LimitCheck idleCheck(int idle) {
-        return new LimitCheck(Instant.now().plus(PERIOD_LOOKS.after(idle)), idle);
+        return new LimitCheck(Instant.now().plus(LIMIT_CHECK_PAUSES.after(idle)), idle);
     }
 
     /** Returns the sockets that exist. */

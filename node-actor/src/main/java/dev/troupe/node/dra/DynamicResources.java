@@ -43,7 +43,7 @@ public final class DynamicResources implements PodAssignments {
     private final SliceRemoval slices;
     private volatile Consumer<String> podChanged = _ -> {};
 
-    /** The health of each claim's devices at the last look, by its uid. */
+    /** The health of each claim's devices at the last poll, by its uid. */
     private Map<String, List<HealthStream.Report>> lastHealth = Map.of();
 
     /** @param state the agent's folder */
@@ -74,17 +74,17 @@ public final class DynamicResources implements PodAssignments {
     }
 
     /** To be called about once a second: sees to the drivers' connections, health reports and slices. May block. */
-    public void look() {
+    public void poll() {
         drivers.keepConnected();
         tellChangedHealth();
-        slices.look();
+        slices.poll();
     }
 
     boolean isConnected(String driver) {
         return drivers.isConnected(driver);
     }
 
-    /** However often a driver reports, its pods get at most one new status for each look. */
+    /** However often a driver reports, its pods get at most one new status for each poll. */
     private synchronized void tellChangedHealth() {
         Map<String, List<HealthStream.Report>> health = new HashMap<>();
         for (HeldClaim claim : checkpoint.all()) {

@@ -41,7 +41,7 @@ final class SliceRemoval {
     private final InstantSource clock;
 
     /** Guards the fields below. */
-    private final ReentrantLock looking = new ReentrantLock();
+    private final ReentrantLock polling = new ReentrantLock();
 
     /** The drivers that may have slices. */
     private final Set<String> known = new HashSet<>();
@@ -61,8 +61,8 @@ final class SliceRemoval {
     }
 
     /** Blocks while the API takes its time; other threads return at once meanwhile. */
-    void look() {
-        if (!looking.tryLock()) {
+    void poll() {
+        if (!polling.tryLock()) {
             return;
         }
         try {
@@ -74,7 +74,7 @@ final class SliceRemoval {
             nextAttempt = clock.instant().plus(RETRY);
             FAILURES.warn("check for", "ResourceSlices of missing DRA drivers, and remove them", e);
         } finally {
-            looking.unlock();
+            polling.unlock();
         }
     }
 

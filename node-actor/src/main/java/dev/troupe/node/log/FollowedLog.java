@@ -62,7 +62,7 @@ final class FollowedLog implements AutoCloseable {
      *
      * @throws IOException if lines are lost, or would be
      */
-    Place look() throws IOException {
+    Place poll() throws IOException {
         LogParts parts = LogParts.of(log);
         while (!openNew(parts)) {
             parts = LogParts.of(log);
@@ -106,7 +106,7 @@ final class FollowedLog implements AutoCloseable {
                     : Files.getLastModifiedTime(part.get().path()).toMillis();
             return Math.abs(System.currentTimeMillis() - written) < LATE_MILLIS ? Place.ENDING : Place.OVER;
         } catch (NoSuchFileException movedOrRemoved) {
-            return Place.ENDING; // The next look tells.
+            return Place.ENDING; // The next poll tells.
         }
     }
 

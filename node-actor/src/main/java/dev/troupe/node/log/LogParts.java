@@ -22,9 +22,9 @@ record LogParts(List<Part> parts) {
 
     /** Lists the files again until no rotation happened meanwhile. */
     static LogParts of(Path log) throws IOException {
-        LogParts seen = look(log);
+        LogParts seen = scan(log);
         while (true) {
-            LogParts again = look(log);
+            LogParts again = scan(log);
             if (again.equals(seen)) {
                 return seen;
             }
@@ -32,7 +32,7 @@ record LogParts(List<Part> parts) {
         }
     }
 
-    private static LogParts look(Path log) throws IOException {
+    private static LogParts scan(Path log) throws IOException {
         List<Part> parts = new ArrayList<>();
         for (Path path : moved(log)) {
             part(path).ifPresent(parts::add);

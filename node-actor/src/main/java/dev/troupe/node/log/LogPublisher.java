@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
     private static final int CHUNK_BYTES = 32 * 1024;
-    private static final long LOOK_MILLIS = 1000;
+    private static final long POLL_MILLIS = 1000;
     private static final long HOLD_MILLIS = 200;
     private static final long MAX_HELD_BYTES = 512L << 20;
     private static final Logger LOG = LoggerFactory.getLogger(LogPublisher.class);
@@ -151,7 +151,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
             while (goesOn()) {
                 // Check this first: the result applies to everything that is read afterwards.
                 boolean mayWrite = running.getAsBoolean();
-                FollowedLog.Place place = parts.look();
+                FollowedLog.Place place = parts.poll();
                 LogFile file = parts.current();
                 if (file != null) {
                     drain(file);
@@ -168,7 +168,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
         }
 
         private void await(WatchService watch) throws InterruptedException {
-            WatchKey key = watch.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            WatchKey key = watch.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (key != null) {
                 key.pollEvents();
                 key.reset();
@@ -228,7 +228,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
         /** The rotation does not wait for a slow subscriber. */
         private void holdNewParts() throws IOException {
             if (followed != null && System.nanoTime() - heldAt > TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS)) {
-                followed.look();
+                followed.poll();
                 heldAt = System.nanoTime();
             }
         }

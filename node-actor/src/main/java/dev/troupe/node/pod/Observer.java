@@ -34,7 +34,7 @@ final class Observer {
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
-    private static final Duration SECOND_LOOK = Duration.ofMillis(100);
+    private static final Duration RECHECK_DELAY = Duration.ofMillis(100);
 
     private final ContainerRuntime runtime;
     private final IpFamily primary;
@@ -44,7 +44,7 @@ final class Observer {
     private final Map<String, SandboxStatus> sandboxes = new ConcurrentHashMap<>();
 
     Observer(ContainerRuntime runtime, String podUid, String nodeName, IpFamily primary, ActorSystem<?> system) {
-        this.later = task -> system.scheduler().scheduleOnce(SECOND_LOOK, task, system.executionContext());
+        this.later = task -> system.scheduler().scheduleOnce(RECHECK_DELAY, task, system.executionContext());
         this.primary = primary;
         this.runtime = runtime;
         this.labels = Map.of(Labels.POD_UID, podUid, Labels.NODE, nodeName);

@@ -11,16 +11,16 @@ import java.util.Set;
  * processed it: for some milliseconds a listing still shows the container as running. Confined to its actor.
  */
 final class PendingExits {
-    private static final Duration FIRST_LOOK = Duration.ofMillis(5);
+    private static final Duration FIRST_CHECK = Duration.ofMillis(5);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
     private final Set<String> ids = new HashSet<>();
-    private Duration next = FIRST_LOOK;
+    private Duration next = FIRST_CHECK;
 
     /** @param id of a container or a sandbox */
     void add(String id) {
         ids.add(id);
-        next = FIRST_LOOK;
+        next = FIRST_CHECK;
     }
 
     /** How long to wait before observing again; empty if all announced exits are visible. */

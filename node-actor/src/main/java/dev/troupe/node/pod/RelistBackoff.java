@@ -12,16 +12,16 @@ final class RelistBackoff {
     private final PendingExits ends = new PendingExits();
     private Duration blindFor = SHORTEST_BLIND;
     private long begun;
-    private boolean looking;
+    private boolean listing;
     private boolean again;
 
     /** Whether to observe now; otherwise it happens after the observation in progress. */
     boolean begin() {
-        if (looking) {
+        if (listing) {
             again = true;
             return false;
         }
-        looking = true;
+        listing = true;
         again = false;
         begun++;
         return true;
@@ -39,7 +39,7 @@ final class RelistBackoff {
 
     /** An observation failed, for instance because an object was removed meanwhile; returns when to repeat it. */
     Duration failed() {
-        looking = false;
+        listing = false;
         Duration delay = blindFor;
         blindFor = blindFor.compareTo(LONGEST_BLIND) < 0 ? blindFor.multipliedBy(2) : LONGEST_BLIND;
         return delay;
@@ -47,7 +47,7 @@ final class RelistBackoff {
 
     /** An observation succeeded; returns when to repeat it; empty if there is no need. */
     Optional<Duration> succeeded(ObservedPodState seen) {
-        looking = false;
+        listing = false;
         blindFor = SHORTEST_BLIND;
         Optional<Duration> later = ends.after(seen);
         return again ? Optional.of(Duration.ZERO) : later;

@@ -41,9 +41,9 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look() implements Command {}
+    private record Scan() implements Command {}
 
-    private record Looked(@Nullable Throwable failure) implements Command {}
+    private record Scanned(@Nullable Throwable failure) implements Command {}
 
     record Parts(Optional<Path> folder, String node, StaticPodStore store, InstantSource clock, Executor blocking) {}
 
@@ -58,7 +58,7 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
         this.timers = timers;
         this.parts = parts;
         this.folder = new StaticPodFolder(parts.folder(), parts.node());
-        context.getSelf().tell(new Look());
+        context.getSelf().tell(new Scan());
     }
 
     @Override
@@ -68,26 +68,26 @@ final class ManifestKeeper extends AbstractBehavior<ManifestKeeper.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look look ->
+            case Scan scan ->
                 getContext()
                         .pipeToSelf(
-                                CompletableFuture.runAsync(this::look, parts.blocking()),
-                                (_, failure) -> new Looked(failure));
-            case Looked(var failure) -> {
+                                CompletableFuture.runAsync(this::scan, parts.blocking()),
+                                (_, failure) -> new Scanned(failure));
+            case Scanned(var failure) -> {
                 if (failure != null) {
                     FAILURES.warn("follow the static pods of node", parts.node(), failure);
                 }
                 if (parts.folder().isEmpty() && parts.store().all().isEmpty()) {
                     return Behaviors.stopped();
                 }
-                timers.startSingleTimer(new Look(), INTERVAL);
+                timers.startSingleTimer(new Scan(), INTERVAL);
             }
         }
         return this;
     }
 
     /** Runs outside the actor, one at a time. */
-    private void look() {
+    private void scan() {
         try {
             StaticPodFolder.Content content =
                     folder.read(parts.store().all().stream().anyMatch(pod -> !pod.isTerminating()));

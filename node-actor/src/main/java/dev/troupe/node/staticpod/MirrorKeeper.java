@@ -55,7 +55,7 @@ final class MirrorKeeper extends AbstractBehavior<MirrorKeeper.Command> {
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look(ResourceKey key) implements Command {}
+    private record Reconcile(ResourceKey key) implements Command {}
 
     private record Wrote(ResourceKey key, @Nullable Throwable failure) implements Command {}
 
@@ -76,7 +76,7 @@ final class MirrorKeeper extends AbstractBehavior<MirrorKeeper.Command> {
         this.timers = timers;
         this.parts = parts;
         ActorRef<Command> self = context.getSelf();
-        this.listener = change -> self.tell(new Look(change.object().key()));
+        this.listener = change -> self.tell(new Reconcile(change.object().key()));
         this.subscription = parts.feed().subscribe(mirrors(), 0, listener::accept);
         parts.store().follow(listener);
     }
@@ -102,19 +102,19 @@ final class MirrorKeeper extends AbstractBehavior<MirrorKeeper.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look(var key) -> look(key);
+            case Reconcile(var key) -> reconcile(key);
             case Wrote(var key, var failure) -> {
                 writing.remove(key);
                 if (failure != null) {
                     FAILURES.warn("write the mirror pod", key, failure);
                 }
-                look(key);
+                reconcile(key);
             }
         }
         return this;
     }
 
-    private void look(ResourceKey key) {
+    private void reconcile(ResourceKey key) {
         if (writing.contains(key)) {
             return;
         }
@@ -134,7 +134,7 @@ final class MirrorKeeper extends AbstractBehavior<MirrorKeeper.Command> {
         }
         attempts.remove(key);
         if (node.isEmpty() && (pod != null || mirror != null)) {
-            timers.startSingleTimer(new Look(key), PAUSES.first());
+            timers.startSingleTimer(new Reconcile(key), PAUSES.first());
         }
     }
 
@@ -145,7 +145,7 @@ final class MirrorKeeper extends AbstractBehavior<MirrorKeeper.Command> {
         if (last != null && last.revisions().equals(revisions)) {
             if (now.isBefore(last.notBefore())) {
                 // The write has failed, or the feed does not show it yet.
-                timers.startSingleTimer(new Look(key), Duration.between(now, last.notBefore()));
+                timers.startSingleTimer(new Reconcile(key), Duration.between(now, last.notBefore()));
                 return;
             }
             count = last.count() + 1;

@@ -180,7 +180,7 @@ class PluginRegistryTest {
 
     @Test
     void aDriverIsRegisteredWhileItsSocketExists() throws IOException {
-        registry.look();
+        registry.poll();
         assertThat(told)
                 .containsExactly(RegistrationStatus.newBuilder()
                         .setPluginRegistered(true)
@@ -227,36 +227,36 @@ class PluginRegistryTest {
                 .as("the driver does not know the newer modes")
                 .isEqualTo(AccessMode.Mode.SINGLE_NODE_WRITER);
 
-        registry.look();
+        registry.poll();
         assertThat(told).as("registered once").hasSize(1);
         Files.delete(socket());
-        registry.look();
+        registry.poll();
         assertThat(registry.find("disk.example.com")).isEmpty();
         assertThat(published.getLast()).isEmpty();
     }
 
     @Test
     void theLimitOfVolumesFollowsADriverThatAsksForIt() {
-        registry.look();
+        registry.poll();
         mostVolumes = 8;
         registry.doubtLimit("disk.example.com");
-        registry.look();
+        registry.poll();
         assertThat(published).as("its CSIDriver has no period").hasSize(1);
 
         limitPeriod = Duration.ofSeconds(Long.MAX_VALUE);
         registry.doubtLimit("disk.example.com");
-        registry.look();
+        registry.poll();
         mostVolumes = 9;
-        registry.look();
+        registry.poll();
         assertThat(published.getLast().values())
                 .extracting(NodeOfDriver::mostVolumes)
                 .containsExactly(8L);
 
         limitPeriod = Duration.ofNanos(1);
         registry.doubtLimit("disk.example.com");
-        registry.look();
+        registry.poll();
         mostVolumes = 2;
-        registry.look();
+        registry.poll();
         assertThat(published.getLast().values())
                 .extracting(NodeOfDriver::mostVolumes)
                 .containsExactly(2L);
@@ -267,7 +267,7 @@ class PluginRegistryTest {
         Path sub = Files.createDirectory(folder.resolve("plugins_registry/sub"));
         serve(sub.resolve("reg"), "CSIPlugin", "deep", "");
         serve(sub.resolve(".reg"), "CSIPlugin", "hidden", "");
-        registry.look();
+        registry.poll();
         assertThat(published.getLast()).containsOnlyKeys("disk.example.com", "deep");
     }
 
@@ -275,7 +275,7 @@ class PluginRegistryTest {
     void theRegistrarHearsOfAFailure() throws IOException {
         serve(socket().resolveSibling("a"), "CSIPlugin", "broken", "");
         serve(socket().resolveSibling("b"), "OtherPlugin", "devices", "");
-        registry.look();
+        registry.poll();
         assertThat(told)
                 .extracting(RegistrationStatus::getPluginRegistered, RegistrationStatus::getError)
                 .containsExactly(
@@ -287,10 +287,10 @@ class PluginRegistryTest {
     @Test
     void aSlowDriverDelaysNoOther() throws Exception {
         serve(socket().resolveSibling("a"), "CSIPlugin", "slow", "");
-        Thread first = Thread.startVirtualThread(registry::look);
+        Thread first = Thread.startVirtualThread(registry::poll);
         askedSlowDriver.get(1, TimeUnit.MINUTES);
 
-        registry.look();
+        registry.poll();
         assertThat(published.getLast()).containsOnlyKeys("disk.example.com");
 
         slowDriverAnswers.complete(null);
@@ -301,19 +301,19 @@ class PluginRegistryTest {
 
     @Test
     void aDriverStaysWhileOneOfItsSocketsExists() throws IOException {
-        registry.look();
+        registry.poll();
         Path second = socket().resolveSibling("new");
         serve(second, "CSIPlugin", "disk.example.com", "");
-        registry.look();
+        registry.poll();
         Files.delete(second);
-        registry.look();
+        registry.poll();
         assertThat(published.getLast()).containsOnlyKeys("disk.example.com");
     }
 
     @Test
     void otherFilesAreNoDrivers() throws IOException {
         Files.createFile(folder.resolve("plugins_registry/other.sock"));
-        registry.look();
+        registry.poll();
         assertThat(registry.find("disk.example.com")).isPresent();
     }
 }

@@ -58,22 +58,22 @@ final class DraNode {
         dra = start(callTimeout);
     }
 
-    void look() {
-        registries.getLast().look();
-        dra.look();
+    void poll() {
+        registries.getLast().poll();
+        dra.poll();
     }
 
     void lookUntil(Callable<Boolean> condition) {
         await().atMost(Duration.ofSeconds(60)).pollInSameThread().until(() -> {
-            look();
+            poll();
             return condition.call();
         });
-        look();
+        poll();
     }
 
     void pass(Duration time) {
         clock.advance(time);
-        look();
+        poll();
     }
 
     /** Announces a driver. With a service socket of its own it does not serve there yet. */
@@ -100,7 +100,7 @@ final class DraNode {
         for (FakeDriver driver : drivers) {
             driver.leave();
         }
-        registries.forEach(PluginRegistry::look);
+        registries.forEach(PluginRegistry::poll);
         threads.shutdownGracefully();
     }
 }

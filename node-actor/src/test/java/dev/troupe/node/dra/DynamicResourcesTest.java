@@ -296,7 +296,7 @@ class DynamicResourcesTest {
         node.lookUntil(updated.health::isDone);
         release("one");
         updated.leave();
-        node.look();
+        node.poll();
         prepare(pod("one", "c"));
 
         assertThat(driver.calls).containsExactly("prepare shop/c", "prepare shop/c");
@@ -308,7 +308,7 @@ class DynamicResourcesTest {
         claim("c", gpu("a"), "one");
         Pod pod = pod("one", "c");
         prepare(pod);
-        node.look();
+        node.poll();
         List<String> changed = new CopyOnWriteArrayList<>();
         node.dra.whenPodChanges(changed::add);
         driver.health

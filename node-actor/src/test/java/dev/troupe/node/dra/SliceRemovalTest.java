@@ -53,7 +53,7 @@ class SliceRemovalTest {
         slice("elsewhere", GPU, "n2");
         slice("nic", "nic.example.com", "n1");
         driver.leave();
-        node.look();
+        node.poll();
         node.pass(Duration.ofSeconds(29));
         node.api.refuse(_ -> ApiException.unavailable("away", 1));
         node.pass(Duration.ofSeconds(1));
@@ -90,7 +90,7 @@ class SliceRemovalTest {
             slice("own", GPU, "n1");
             try (SocketChannel _ = proxy.accept()) {
                 driver.listen(socket);
-                node.look();
+                node.poll();
                 assertThat(node.dra.isConnected(GPU)).isFalse();
 
                 node.clock.advance(Duration.ofSeconds(11));
@@ -105,7 +105,7 @@ class SliceRemovalTest {
     void removesTheSlicesOfADriverThatLeftBeforeTheStart() throws IOException {
         slice("old", "old.example.com", "n1");
         slice("own", GPU, "n1");
-        node.look();
+        node.poll();
         node.driver(GPU, "v1", "gpu.sock");
         node.pass(SliceRemoval.DELAY);
 

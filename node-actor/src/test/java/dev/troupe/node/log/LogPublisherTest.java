@@ -272,9 +272,9 @@ class LogPublisherTest {
         lines(1, 1);
         try (FollowedLog parts = new FollowedLog(log(), LogFile.newest(log()), Long.MAX_VALUE)) {
             Files.delete(log());
-            assertThat(parts.look()).as("the container is removed").isEqualTo(FollowedLog.Place.NEWEST);
+            assertThat(parts.poll()).as("the container is removed").isEqualTo(FollowedLog.Place.NEWEST);
             lines(9, 9);
-            assertThatThrownBy(parts::look).hasMessageContaining("lines may be missing");
+            assertThatThrownBy(parts::poll).hasMessageContaining("lines may be missing");
         }
     }
 

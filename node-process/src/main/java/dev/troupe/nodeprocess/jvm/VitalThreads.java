@@ -34,7 +34,7 @@ public final class VitalThreads {
             "^troupe-scheduler-|(internal|remote|pinned)-dispatcher", // Pekko
             "lease\\.dispatcher|^troupe-member-"));
 
-    private static final long LOOK_NANOS = 1_000_000_000;
+    private static final long POLL_NANOS = 1_000_000_000;
 
     private VitalThreads() {}
 
@@ -48,7 +48,7 @@ public final class VitalThreads {
                     Set<Thread> known = Collections.newSetFromMap(new WeakHashMap<>());
                     while (true) {
                         all().filter(known::add).forEach(VitalThreads::rank);
-                        LockSupport.parkNanos(LOOK_NANOS);
+                        LockSupport.parkNanos(POLL_NANOS);
                     }
                 });
     }

@@ -76,16 +76,16 @@ public final class FollowedNetwork implements ClusterNetworkSource {
     }
 
     void follow(ChangeFeed feed, Executor inOrder) {
-        Runnable look = () -> look(feed);
-        look.run();
+        Runnable reconcile = () -> reconcile(feed);
+        reconcile.run();
         feed.subscribe(ClusterNetwork.filter(), 0, change -> {
             if (change.type() != Change.Type.DELETED) {
-                inOrder.execute(look);
+                inOrder.execute(reconcile);
             }
         });
     }
 
-    private synchronized void look(ChangeFeed feed) {
+    private synchronized void reconcile(ChangeFeed feed) {
         try {
             feed.find(ClusterNetwork.CONFIG_MAP)
                     .map(map -> NetworkChange.ofConfigMap(map.tree()))

@@ -41,7 +41,7 @@ final class Compactor {
 
     private static final int RETRY_AFTER_SECONDS = 5;
     private static final long LONGEST_YIELD_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final String BEGIN = "UPDATE troupe_history SET compacted = greatest(compacted, ?),"
             + " compacted_at = now() RETURNING compacted, swept, pg_notify('" + RevisionListener.COMPACTED
@@ -170,7 +170,7 @@ final class Compactor {
         long begin = System.nanoTime();
         LockSupport.parkNanos(Math.min(batchNanos, LONGEST_YIELD_NANOS));
         while (waitingWrites.getAsInt() > 0 && System.nanoTime() - begin < LONGEST_YIELD_NANOS) {
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class HistoryAge {
     private static final int STEPS = 7;
-    private static final int MAX_LOOKS = 4 * STEPS;
+    private static final int MAX_PROBES = 4 * STEPS;
 
     private final ClusterHistory history;
     private final Duration retention;
@@ -53,7 +53,7 @@ final class HistoryAge {
         Duration left = retention;
         Instant time = now;
         long revision = extent.head();
-        for (int look = 0; look < MAX_LOOKS && left.isPositive(); look++) {
+        for (int probe = 0; probe < MAX_PROBES && left.isPositive(); probe++) {
             Instant before = time.minus(Collections.min(List.of(step, left)));
             revision = Math.min(revision, history.revisionAt(new PointInTime.Time(before)));
             if (revision <= extent.compacted()) {

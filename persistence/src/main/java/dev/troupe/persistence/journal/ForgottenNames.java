@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The revision up to which the journal has forgotten deleted names (ADR 69). A node may know an older one than the database:
- * then a write is refused, and the node looks again.
+ * then a write is refused, and the node checks again.
  */
 public final class ForgottenNames {
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(ForgottenNames.class), "journal");

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 public final class JournalGroup implements Replicas {
     static final String NO_MAJORITY = "no majority of the control nodes confirms it";
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LocalMember member;
     private final MemberStandings standings;
@@ -205,7 +205,7 @@ public final class JournalGroup implements Replicas {
             standings.serving(false);
             clock().join(upkeep.handOver("it stops"));
             while (!member.wanted().contains(self()) && !standings.isDismissed() && !late.getAsBoolean()) {
-                clock().park(LOOK_NANOS);
+                clock().park(POLL_NANOS);
                 clock().join(standings.refresh());
                 clock().join(upkeep.handOver("it is removed"));
             }

@@ -28,7 +28,7 @@ final class DisruptionBudgetReconciler implements ObjectReconciler {
     private static final List<String> OWNERS = List.of(
             Resources.REPLICA_SETS, Resources.DEPLOYMENTS, Resources.STATEFUL_SETS, Resources.REPLICATION_CONTROLLERS);
 
-    /** Between two statuses in a burst, because each needs a look at all pods. Evictions change the status themselves. */
+    /** Between two statuses in a burst, because each needs a pass over all pods. Evictions change the status themselves. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Controller.Context context;

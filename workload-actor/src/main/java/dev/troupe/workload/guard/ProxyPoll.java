@@ -48,7 +48,7 @@ final class ProxyPoll {
     Map<String, RequestCounts> latest(Instant now) {
         if (asked.isDone()) {
             byNode = asked.join();
-            if (Duration.between(askedAt, now).abs().compareTo(RolloutEvidence.LOOK_EVERY.minusSeconds(1)) >= 0) {
+            if (Duration.between(askedAt, now).abs().compareTo(RolloutEvidence.CHECK_INTERVAL.minusSeconds(1)) >= 0) {
                 askedAt = now;
                 asked = ports.requests(namespace, nodes()).toCompletableFuture().exceptionally(failure -> {
                     LOG.warn("cannot ask the proxies about {}: {}", namespace, Failures.text(failure));

@@ -211,7 +211,7 @@ public final class RolloutGuard implements Reconciler<ResourceKey> {
         if (!next.equals(loaded.notes())) {
             return save(workload.object(), loaded, next);
         }
-        ReconcileResult later = ReconcileResult.again(needsPolling(guard) ? RolloutEvidence.LOOK_EVERY : null)
+        ReconcileResult later = ReconcileResult.again(needsPolling(guard) ? RolloutEvidence.CHECK_INTERVAL : null)
                 .and(ReconcileResult.again(restart.again()));
         if (restart.cause() != null) {
             return restart(workload, restart.cause()).thenApply(later::and);

@@ -76,7 +76,7 @@ final class WorkloadGuard {
         templateChange = revision;
     }
 
-    /** StatefulSets and DaemonSets delete a failed pod at once, so the next look would miss it. */
+    /** StatefulSets and DaemonSets delete a failed pod at once, so the next check would miss it. */
     void podFailed(StoredObject pod) {
         failedPods.add(pod);
         if (failedPods.size() > MAX_FAILED_PODS) {
@@ -185,7 +185,7 @@ final class WorkloadGuard {
         Map<String, RunningImages> images = ImagePins.remember(notes.images(), guard, scene);
         Map<String, String> pins = ImagePins.moved(images, guard, scene);
         if (guard instanceof Watching watching) {
-            GuardFinding finding = look(watching, scene, armed instanceof Watching, window, now);
+            GuardFinding finding = check(watching, scene, armed instanceof Watching, window, now);
             // A change of ConfigMaps and Secrets alone is not judged before the restart that belongs to it.
             boolean awaitsRestart = restartDue != null && !GuardSteps.watchesTemplate(guard);
             if (!awaitsRestart) {
@@ -201,13 +201,13 @@ final class WorkloadGuard {
         return notes.with(notes.running(), images, guard);
     }
 
-    private GuardFinding look(Watching guard, GuardScene scene, boolean wasWatching, Duration window, Instant now) {
+    private GuardFinding check(Watching guard, GuardScene scene, boolean wasWatching, Duration window, Instant now) {
         if (observation == null || !observation.evidence().follows(guard.good(), guard.watched())) {
             observation = new Observation(
                     new RolloutEvidence(guard.good(), guard.watched(), observation == null && wasWatching),
                     new ProxyPoll(ports, context.feed(), scene.workload().key().namespace()));
         }
-        return observation.evidence().look(scene, window, observation.proxies().latest(now), now);
+        return observation.evidence().check(scene, window, observation.proxies().latest(now), now);
     }
 
     /** Counts an attempt to carry out an undo. The pauses between all attempts add up to about six minutes. */

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reconciles one ReplicaSet, or one ReplicationController, with its pods. */
 final class ReplicaSetReconciler implements ObjectReconciler {
-    /** Between two statuses in a burst: each needs a look at all pods, and makes the Deployment write its own. */
+    /** Between two statuses in a burst: each needs a pass over all pods, and makes the Deployment write its own. */
     private static final Duration STATUS_PAUSE = Duration.ofMillis(100);
 
     /** The pause of a set with more than 2,000 pods grows with them. */

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberDowning {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDowning.class);
-    public static final long LOOK_MILLIS = 100;
+    public static final long CHECK_MILLIS = 100;
     private static final long ANSWER_MILLIS = 1000;
     private static final long BROKEN_LINK_MILLIS = 5000;
     private static final long STALLED_GOSSIP_MILLIS = 20_000;
@@ -80,16 +80,16 @@ public final class MemberDowning {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             Gossip gossip = new PekkoGossip(Cluster.get(context.getSystem()));
             MemberDowning downing = new MemberDowning(gossip, group, lease, scale);
-            timers.startTimerWithFixedDelay(new Topic.Nothing(), Duration.ofMillis(LOOK_MILLIS));
+            timers.startTimerWithFixedDelay(new Topic.Nothing(), Duration.ofMillis(CHECK_MILLIS));
             return Behaviors.receiveMessage(_ -> {
-                downing.look();
+                downing.check();
                 return Behaviors.same();
             });
         }));
     }
 
     /** One round; for one thread. */
-    public void look() {
+    public void check() {
         long now = group.clock().nanoTime();
         if (lease.lapsedNanos() != lapsed) { // what this node has observed without a majority is outdated
             lapsed = lease.lapsedNanos();

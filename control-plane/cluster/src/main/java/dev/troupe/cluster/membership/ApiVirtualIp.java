@@ -94,10 +94,10 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
     /** Messages of this actor. */
     sealed interface Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
     /** Repeated while a member is unreachable, because the decision about it may come at any moment. */
-    private record LookSoon() implements Command {}
+    private record ReconcileSoon() implements Command {}
 
     /** The state of the cluster shows it a moment later. */
     private record ReachabilityChanged() implements Command {}
@@ -185,7 +185,7 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
         Class<ClusterEvent.ReachabilityEvent> changes = ClusterEvent.ReachabilityEvent.class;
         cluster.subscriptions()
                 .tell(Subscribe.create(context.messageAdapter(changes, _ -> new ReachabilityChanged()), changes));
-        timers.startTimerWithFixedDelay(new Look(), POLL_INTERVAL);
+        timers.startTimerWithFixedDelay(new Reconcile(), POLL_INTERVAL);
     }
 
     @Override
@@ -201,15 +201,15 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
 
     private Behavior<Command> on(Command command) {
         switch (command) {
-            case Look look -> {
-                look();
+            case Reconcile reconcile -> {
+                reconcile();
                 announceAgain();
             }
-            case ReachabilityChanged changed -> timers.startSingleTimer(new LookSoon(), SOON);
-            case LookSoon soon -> look();
+            case ReachabilityChanged changed -> timers.startSingleTimer(new ReconcileSoon(), SOON);
+            case ReconcileSoon soon -> reconcile();
             case Offers present -> {
                 offers = present;
-                look();
+                reconcile();
             }
             case Leave leave -> leave(leave.handedOver());
             case AskAround ask ->
@@ -286,9 +286,9 @@ public final class ApiVirtualIp extends AbstractBehavior<ApiVirtualIp.Command> {
                 .toList();
     }
 
-    private void look() {
+    private void reconcile() {
         if (!cluster.state().getUnreachable().isEmpty()) {
-            timers.startSingleTimer(new LookSoon(), SOON);
+            timers.startSingleTimer(new ReconcileSoon(), SOON);
         }
         boolean leased = lease.valid();
         if (leased) {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final long LOOK_NANOS = 2_000_000;
+    private static final long POLL_NANOS = 2_000_000;
     private static final Path UPTIME = Path.of("/proc/uptime");
     private static final double MILLIS_PER_SECOND = 1000;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -98,7 +98,7 @@ public final class Watchdog {
                 .start();
         ElasticDeadline deadline = ElasticDeadline.after(TIMEOUT);
         while (!Files.exists(pipe) && !deadline.hasPassed()) {
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

@@ -49,7 +49,7 @@ final class LostNodePods {
     /** A Node object that is created again within this time keeps its pods. */
     static final Duration QUARANTINE = Duration.ofSeconds(20);
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final String NO_NODE = "PodGC: node no longer exists";
     private static final Duration SOON = Duration.ofSeconds(1);
 
@@ -140,7 +140,7 @@ final class LostNodePods {
             return again(left);
         }
         if (!monitor.isActing() || monitor.reachability(node) == NodeReachability.UNKNOWN) {
-            return again(LOOK_EVERY);
+            return again(CHECK_INTERVAL);
         }
         if (monitor.reachability(node) == NodeReachability.HERE) {
             monitor.unfence(node);
@@ -152,7 +152,7 @@ final class LostNodePods {
             if (isNotFound(failure)) {
                 confirmed.add(node);
             }
-            return ReconcileResult.again(LOOK_EVERY);
+            return ReconcileResult.again(CHECK_INTERVAL);
         });
     }
 

@@ -46,10 +46,10 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycleController.class);
 
     static final String COMPONENT = "node-controller";
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** The monitor reports when a node stops answering, so all others together need only about 25 looks a second. */
-    private static final Duration LOOK_PER_NODE = Duration.ofMillis(40);
+    /** The monitor reports when a node stops answering, so all others together need only about 25 checks a second. */
+    private static final Duration INTERVAL_PER_NODE = Duration.ofMillis(40);
 
     private static final Duration WARN_EVERY = Duration.ofMinutes(5);
 
@@ -157,18 +157,18 @@ public final class NodeLifecycleController implements Reconciler<ResourceKey> {
         if (mayAnswer) {
             keepLocated(key);
         }
-        Duration next = mayAnswer && !pods.isReplacing(key.name()) ? nextLook(key.name()) : LOOK_EVERY;
+        Duration next = mayAnswer && !pods.isReplacing(key.name()) ? nextCheck(key.name()) : CHECK_INTERVAL;
         CompletionStage<ReconcileResult> written =
                 monitor.isActing() ? reconcile(node, summary) : ReconcileResult.nothing();
         return written.thenApply(ReconcileResult.again(next)::and);
     }
 
-    /** Differs between nodes, so that their looks drift apart. */
-    private Duration nextLook(String node) {
+    /** Differs between nodes, so that their checks drift apart. */
+    private Duration nextCheck(String node) {
         int percent = 75 + Math.floorMod(node.hashCode(), 50);
         Duration next =
-                LOOK_PER_NODE.multipliedBy((long) nodes.size() * percent).dividedBy(100);
-        return next.compareTo(LOOK_EVERY) < 0 ? LOOK_EVERY : next;
+                INTERVAL_PER_NODE.multipliedBy((long) nodes.size() * percent).dividedBy(100);
+        return next.compareTo(CHECK_INTERVAL) < 0 ? CHECK_INTERVAL : next;
     }
 
     /**

@@ -70,7 +70,7 @@ final class Jvm implements MemberHost {
         }
         lease.vote(group(), Scenario.SCALE);
         clock.every(EntityLease.RENEW_MILLIS, () -> lease.renew(group(), uid, Scenario.SCALE));
-        clock.every(MemberDowning.LOOK_MILLIS, new MemberDowning(gossip, group(), lease, Scenario.SCALE)::look);
+        clock.every(MemberDowning.CHECK_MILLIS, new MemberDowning(gossip, group(), lease, Scenario.SCALE)::check);
         gossip.join();
         if (!stopping) {
             group().serving();

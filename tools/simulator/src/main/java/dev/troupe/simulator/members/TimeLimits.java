@@ -49,7 +49,7 @@ final class TimeLimits {
     void drill(FaultKind kind, Jvm victim, long nanos) {
         drill = new Drill(kind, victim, scenario.now(), scenario.now() + nanos);
         boolean led = victim.log().leads();
-        long limit = (kind == FaultKind.PAUSE ? PAUSED + MemberDowning.LOOK_MILLIS * MILLI : LOST + TICK) + WORK;
+        long limit = (kind == FaultKind.PAUSE ? PAUSED + MemberDowning.CHECK_MILLIS * MILLI : LOST + TICK) + WORK;
         if (kind == FaultKind.HUNG_DISK) {
             watchDisk(victim, led);
         } else if (!led && nanos > limit && kind != FaultKind.CRASH) { // an election has no limit

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param delete Jobs to delete before the start of the next one
  * @param start the due time of the Job to start, null for none
  * @param events what to tell the user
- * @param again when to look again without a change, null for never
+ * @param again when to reconcile again without a change, null for never
  */
 public record CronJobPlan(
         List<OwnJob> delete,

@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what the pods say about one change. Its clock runs only while it looks, so neither a jump of the time nor an outage
+ * Collects what the pods say about one change. Its clock runs only while it is checking, so neither a jump of the time nor an outage
  * of the control plane counts against a pod. It is not stored: after a failover, the count begins again.
  */
 public final class RolloutEvidence {
-    /** How often to look. */
-    public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    /** How often to check the pods. */
+    public static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** In this time a lost node is noticed, and trouble that has another cause reaches the old pods. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(15);
@@ -43,7 +43,7 @@ public final class RolloutEvidence {
     private final boolean resumed;
     private final RequestEvidence requests;
     private final Map<String, Tally> tallies = new HashMap<>();
-    private @Nullable Instant lastLook;
+    private @Nullable Instant lastCheck;
     private Duration clock = Duration.ZERO;
 
     /** The reading of the clock when the rollout last made progress. */
@@ -104,7 +104,7 @@ public final class RolloutEvidence {
         }
         if (!watched.seen().equals(seen)) {
             tallies.values().forEach(tally -> tally.forgive(clock)); // the edit may be the cure
-            forgivenUntil = Objects.requireNonNullElse(lastLook, since);
+            forgivenUntil = Objects.requireNonNullElse(lastCheck, since);
         }
         good = nextGood;
         change = watched.change();
@@ -113,13 +113,13 @@ public final class RolloutEvidence {
     }
 
     /** @param recent what the proxies have lately counted, by the addresses of pods */
-    public GuardFinding look(GuardScene scene, Duration window, Map<String, RequestCounts> recent, Instant now) {
-        boolean first = lastLook == null;
-        Duration step = lastLook == null
+    public GuardFinding check(GuardScene scene, Duration window, Map<String, RequestCounts> recent, Instant now) {
+        boolean first = lastCheck == null;
+        Duration step = lastCheck == null
                 ? Duration.ZERO
                 : Duration.ofMillis(
-                        Math.clamp(Duration.between(lastLook, now).toMillis(), 0, 2 * LOOK_EVERY.toMillis()));
-        lastLook = now;
+                        Math.clamp(Duration.between(lastCheck, now).toMillis(), 0, 2 * CHECK_INTERVAL.toMillis()));
+        lastCheck = now;
         clock = clock.plus(step);
         tallies.keySet().retainAll(scene.pods().stream().map(GuardPod::uid).collect(Collectors.toSet()));
         scene.pods().forEach(pod -> tally(pod, step, first));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * One round of a Job: first its pods change, then the status is written, and last the counted pods lose their
  * finalizer.
  *
- * @param again when to look again without a change, null for never
+ * @param again when to reconcile again without a change, null for never
  */
 public record JobPlan(
         JobView view,

@@ -212,7 +212,7 @@ public record StatefulSetPlan(
             return set.partition() == null ? 0 : set.partition();
         }
 
-        /** Whether it is that late; if not, the set looks again then. */
+        /** Whether it is that late; if not, the set is reconciled again then. */
         private boolean hasCome(Instant time) {
             Duration wait = Duration.between(now, time);
             if (wait.isPositive()) {

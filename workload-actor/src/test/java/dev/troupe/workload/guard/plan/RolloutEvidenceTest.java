@@ -55,10 +55,10 @@ class RolloutEvidenceTest {
 
     /** The first verdict within this time. */
     private Optional<GuardFinding> watch(RolloutEvidence evidence, GuardedWorkload workload, Duration time) {
-        for (long look = 0; look < time.dividedBy(RolloutEvidence.LOOK_EVERY); look++) {
-            clock.advance(RolloutEvidence.LOOK_EVERY);
+        for (long check = 0; check < time.dividedBy(RolloutEvidence.CHECK_INTERVAL); check++) {
+            clock.advance(RolloutEvidence.CHECK_INTERVAL);
             GuardScene scene = GuardScene.read(cluster, workload, "old", List.of(), clock.instant());
-            GuardFinding finding = evidence.look(scene, WINDOW, Map.of(), clock.instant());
+            GuardFinding finding = evidence.check(scene, WINDOW, Map.of(), clock.instant());
             if (!(finding instanceof GuardFinding.Open)) {
                 return Optional.of(finding);
             }
