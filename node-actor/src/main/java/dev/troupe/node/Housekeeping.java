@@ -162,7 +162,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                         .sorted(Comparator.comparingLong(ImageFacts::sizeBytes)
                                 .thenComparing(ImageFacts::id)
                                 .reversed())
-                        .limit(settings.mostImagesTold())
+                        .limit(settings.maxReportedImages())
                         .toList()));
         again();
     }

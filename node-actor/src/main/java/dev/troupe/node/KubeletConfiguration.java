@@ -75,7 +75,7 @@ final class KubeletConfiguration {
                 .put("imageGCLowThresholdPercent", storage.images().lowPercent())
                 .put("imageMinimumGCAge", text(storage.images().minimumAge()))
                 .put("imageMaximumGCAge", text(storage.images().maximumAge()))
-                .put("nodeStatusMaxImages", storage.mostImagesTold())
+                .put("nodeStatusMaxImages", storage.maxReportedImages())
                 .put("evictionPressureTransitionPeriod", text(storage.pressureTransition()))
                 .putObject("evictionHard")
                 .put("memory.available", text(storage.memory()))

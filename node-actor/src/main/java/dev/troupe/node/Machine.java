@@ -223,10 +223,11 @@ final class Machine {
 
     private Optional<EvictionRanking.Shortage> pidShortage() {
         String processes = PROCESSES.matcher(read(proc.resolve("loadavg"))).replaceAll("$1");
-        long most = sysctl(proc.resolve("sys/kernel/pid_max"));
-        return processes.isEmpty() || most == 0
+        long maxPids = sysctl(proc.resolve("sys/kernel/pid_max"));
+        return processes.isEmpty() || maxPids == 0
                 ? Optional.empty()
-                : thresholds.observe(EvictionSignal.PIDS, most - Long.parseLong(processes), most, clock.instant());
+                : thresholds.observe(
+                        EvictionSignal.PIDS, maxPids - Long.parseLong(processes), maxPids, clock.instant());
     }
 
     /** The kernel returns numbers only to a read that is large enough for all digits, so readString does not work. */

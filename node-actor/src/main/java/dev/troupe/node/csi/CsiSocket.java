@@ -68,10 +68,10 @@ final class CsiSocket implements CsiDriver, AutoCloseable {
     /** Asks again how many volumes this node can have; returns whether that has changed. A CSINode keeps all the rest. */
     boolean updateLimit() throws IOException {
         long before = node.getMaxVolumesPerNode();
-        long most = ask(stub -> stub.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()))
+        long limit = ask(stub -> stub.nodeGetInfo(NodeGetInfoRequest.getDefaultInstance()))
                 .getMaxVolumesPerNode();
-        node = node.toBuilder().setMaxVolumesPerNode(most).build();
-        return most != before;
+        node = node.toBuilder().setMaxVolumesPerNode(limit).build();
+        return limit != before;
     }
 
     private <T> T ask(Function<NodeGrpc.NodeBlockingStub, T> call) throws IOException {

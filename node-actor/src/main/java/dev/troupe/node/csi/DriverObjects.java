@@ -85,8 +85,8 @@ public final class DriverObjects implements PluginRegistry.DriverPublisher {
             ObjectNode entry = list.addObject().put("name", name).put("nodeID", driver.id());
             ArrayNode keys = entry.putArray("topologyKeys");
             driver.topology().keySet().stream().sorted().forEach(keys::add);
-            if (driver.mostVolumes() > 0) {
-                entry.putObject("allocatable").put("count", driver.mostVolumes());
+            if (driver.maxVolumes() > 0) {
+                entry.putObject("allocatable").put("count", driver.maxVolumes());
             }
         });
         return list;

@@ -7,10 +7,10 @@ import java.util.Map;
  * This node from the view of a CSI driver.
  *
  * @param id the driver's name for the node
- * @param mostVolumes the maximum number of its volumes here; 0 for no limit
+ * @param maxVolumes the maximum number of its volumes here; 0 for no limit
  * @param topology labels that tell which volumes the node can reach
  */
-public record NodeOfDriver(String id, long mostVolumes, Map<String, String> topology) {
+public record NodeOfDriver(String id, long maxVolumes, Map<String, String> topology) {
     static NodeOfDriver of(NodeGetInfoResponse info) {
         return new NodeOfDriver(
                 info.getNodeId(),

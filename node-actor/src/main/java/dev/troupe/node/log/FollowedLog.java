@@ -21,7 +21,7 @@ final class FollowedLog implements AutoCloseable {
     private static final int MAX_FILES = 64;
 
     private final Path log;
-    private final long mostDeletedBytes;
+    private final long maxDeletedBytes;
     private final Deque<LogFile> files = new ArrayDeque<>();
 
     /** The position of a file among the parts of its log. */
@@ -36,11 +36,11 @@ final class FollowedLog implements AutoCloseable {
 
     /**
      * @param first null if the log has no file yet
-     * @param mostDeletedBytes how much of the disk the parts may take that only this follower keeps
+     * @param maxDeletedBytes how much of the disk the parts may take that only this follower keeps
      */
-    FollowedLog(Path log, @Nullable LogFile first, long mostDeletedBytes) {
+    FollowedLog(Path log, @Nullable LogFile first, long maxDeletedBytes) {
         this.log = log;
-        this.mostDeletedBytes = mostDeletedBytes;
+        this.maxDeletedBytes = maxDeletedBytes;
         if (first != null) {
             files.add(first);
         }
@@ -73,7 +73,7 @@ final class FollowedLog implements AutoCloseable {
         }
         // Without any part the container is removed, and its log does not grow any more.
         if (files.size() > MAX_FILES
-                || (deletedBytes > mostDeletedBytes && !parts.parts().isEmpty())) {
+                || (deletedBytes > maxDeletedBytes && !parts.parts().isEmpty())) {
             throw new IOException("the client reads too slowly: it is " + files.size() + " files behind the log");
         }
         return files.size() > 1 ? placeOfRotated(parts.find(files.getFirst().key())) : Place.NEWEST;

@@ -37,16 +37,16 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
     private final Path log;
     private final LogQuery query;
     private final BooleanSupplier running;
-    private final long mostHeldBytes;
+    private final long maxHeldBytes;
 
     /** @param running whether the container may still write; called while the log is followed, may block briefly */
     public LogPublisher(Path log, LogQuery query, BooleanSupplier running) {
         this(log, query, running, MAX_HELD_BYTES);
     }
 
-    /** @param mostHeldBytes of deleted parts of the log; a follower that is further behind fails */
-    LogPublisher(Path log, LogQuery query, BooleanSupplier running, long mostHeldBytes) {
-        this.mostHeldBytes = mostHeldBytes;
+    /** @param maxHeldBytes of deleted parts of the log; a follower that is further behind fails */
+    LogPublisher(Path log, LogQuery query, BooleanSupplier running, long maxHeldBytes) {
+        this.maxHeldBytes = maxHeldBytes;
         this.log = log;
         this.query = query;
         this.running = running;
@@ -138,7 +138,7 @@ public final class LogPublisher implements Flow.Publisher<ByteBuffer> {
             }
             try (WatchService watch = folder.getFileSystem().newWatchService()) {
                 folder.register(watch, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_CREATE);
-                try (FollowedLog parts = new FollowedLog(log, open(), mostHeldBytes)) {
+                try (FollowedLog parts = new FollowedLog(log, open(), maxHeldBytes)) {
                     followed = parts;
                     follow(parts, watch);
                 } finally {

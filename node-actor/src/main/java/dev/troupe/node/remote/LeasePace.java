@@ -98,8 +98,8 @@ final class LeasePace {
         return timeout.multipliedBy(slower().isZero() ? Math.min(doubled, MAX_SLOWNESS) : MAX_SLOWNESS);
     }
 
-    private Duration jittered(Duration most, double leastShare) {
-        return Duration.ofNanos((long) (most.toNanos() * random.nextDouble(leastShare, 1)));
+    private Duration jittered(Duration maximum, double leastShare) {
+        return Duration.ofNanos((long) (maximum.toNanos() * random.nextDouble(leastShare, 1)));
     }
 
     private static Duration shorter(Duration one, Duration other) {

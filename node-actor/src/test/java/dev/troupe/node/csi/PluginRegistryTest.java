@@ -60,7 +60,7 @@ class PluginRegistryTest {
     private final CompletableFuture<Void> askedSlowDriver = new CompletableFuture<>();
     private final CompletableFuture<Void> slowDriverAnswers = new CompletableFuture<>();
     private volatile Status status = Status.INTERNAL;
-    private volatile int mostVolumes = 3;
+    private volatile int maxVolumes = 3;
     private Duration limitPeriod = Duration.ZERO;
 
     @BeforeEach
@@ -152,7 +152,7 @@ class PluginRegistryTest {
             }
             reply.onNext(NodeGetInfoResponse.newBuilder()
                     .setNodeId("host-7")
-                    .setMaxVolumesPerNode(mostVolumes)
+                    .setMaxVolumesPerNode(maxVolumes)
                     .setAccessibleTopology(Topology.newBuilder().putSegments("example.com/rack", "r1"))
                     .build());
             reply.onCompleted();
@@ -238,7 +238,7 @@ class PluginRegistryTest {
     @Test
     void theLimitOfVolumesFollowsADriverThatAsksForIt() {
         registry.poll();
-        mostVolumes = 8;
+        maxVolumes = 8;
         registry.doubtLimit("disk.example.com");
         registry.poll();
         assertThat(published).as("its CSIDriver has no period").hasSize(1);
@@ -246,19 +246,19 @@ class PluginRegistryTest {
         limitPeriod = Duration.ofSeconds(Long.MAX_VALUE);
         registry.doubtLimit("disk.example.com");
         registry.poll();
-        mostVolumes = 9;
+        maxVolumes = 9;
         registry.poll();
         assertThat(published.getLast().values())
-                .extracting(NodeOfDriver::mostVolumes)
+                .extracting(NodeOfDriver::maxVolumes)
                 .containsExactly(8L);
 
         limitPeriod = Duration.ofNanos(1);
         registry.doubtLimit("disk.example.com");
         registry.poll();
-        mostVolumes = 2;
+        maxVolumes = 2;
         registry.poll();
         assertThat(published.getLast().values())
-                .extracting(NodeOfDriver::mostVolumes)
+                .extracting(NodeOfDriver::maxVolumes)
                 .containsExactly(2L);
     }
 

@@ -216,10 +216,10 @@ class LogPublisherTest {
     }
 
     /** Follows the log with a subscriber that takes the first line and then nothing, while a second one waits. */
-    private Reader stalled(long mostHeldBytes) throws IOException {
+    private Reader stalled(long maxHeldBytes) throws IOException {
         lines(1, 1);
         Reader reader = new Reader(1);
-        new LogPublisher(log(), FOLLOW, () -> true, mostHeldBytes).subscribe(reader);
+        new LogPublisher(log(), FOLLOW, () -> true, maxHeldBytes).subscribe(reader);
         await().until(() -> reader.text.length() > 0);
         lines(2, 2);
         return reader;

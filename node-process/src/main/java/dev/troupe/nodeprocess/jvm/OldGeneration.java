@@ -64,9 +64,9 @@ public final class OldGeneration {
      * collections stays in proportion to the memory that was written.
      *
      * @param live the size after the last collection, in bytes
-     * @param most the maximum size; the collector acts by itself there
+     * @param maxBytes the maximum size; the collector acts by itself there
      */
-    static long limit(long live, long most) {
-        return Math.min(Math.max(2 * live, live + LEAST_GARBAGE_BYTES), most);
+    static long limit(long live, long maxBytes) {
+        return Math.min(Math.max(2 * live, live + LEAST_GARBAGE_BYTES), maxBytes);
     }
 }

@@ -167,10 +167,10 @@ final class FeedView {
      * then update it to one revision; objects without such rows did not change.
      */
     private ChangeFeed.Part list(
-            FeedFilter filter, @Nullable ResourceKey after, int most, @Nullable FeedSubscription registering) {
+            FeedFilter filter, @Nullable ResourceKey after, int maxObjects, @Nullable FeedSubscription registering) {
         while (true) {
             long before = head;
-            List<StoredObject> found = objects.matching(filter, after, most);
+            List<StoredObject> found = objects.matching(filter, after, maxObjects);
             List<WatchCacheEvent> meanwhile;
             long now;
             synchronized (lock) {
@@ -183,7 +183,8 @@ final class FeedView {
                     routes.add(registering);
                 }
             }
-            ResourceKey last = found.size() < most ? null : found.getLast().key();
+            ResourceKey last =
+                    found.size() < maxObjects ? null : found.getLast().key();
             SortedMap<ResourceKey, Optional<StoredObject>> changes = new TreeMap<>();
             for (WatchCacheEvent row : meanwhile) {
                 StoredObject object = row.object();

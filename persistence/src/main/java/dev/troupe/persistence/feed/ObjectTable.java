@@ -77,38 +77,38 @@ final class ObjectTable {
      *
      * @param after the key after which they begin; null for none
      */
-    List<StoredObject> matching(FeedFilter filter, @Nullable ResourceKey after, int most) {
+    List<StoredObject> matching(FeedFilter filter, @Nullable ResourceKey after, int maxObjects) {
         String resource = filter.resource();
         String controller = filter.controller();
         if (controller != null && CONTROLLED.contains(resource)) {
             // One that is adopted meanwhile can be in both.
             SortedMap<ResourceKey, StoredObject> both = new TreeMap<>();
             for (String uid : List.of(controller, "")) {
-                matching(byController.of(resource, uid), filter, after, most)
+                matching(byController.of(resource, uid), filter, after, maxObjects)
                         .forEach(object -> both.put(object.key(), object));
             }
-            return both.values().stream().limit(most).toList();
+            return both.values().stream().limit(maxObjects).toList();
         }
         String node = filter.nodeName();
         return matching(
                 node == null || node.isEmpty() ? byResource.get(resource) : byNode.of(resource, node),
                 filter,
                 after,
-                most);
+                maxObjects);
     }
 
     private static List<StoredObject> matching(
             @Nullable ConcurrentNavigableMap<ResourceKey, StoredObject> objects,
             FeedFilter filter,
             @Nullable ResourceKey after,
-            int most) {
+            int maxObjects) {
         if (objects == null) {
             return List.of();
         }
         List<StoredObject> found = new ArrayList<>();
         String namespace = filter.namespace();
         for (StoredObject object : candidates(objects, filter, after)) {
-            if (found.size() == most
+            if (found.size() == maxObjects
                     || (namespace != null && !namespace.equals(object.key().namespace()))) {
                 break;
             }

@@ -14,7 +14,7 @@ final class Lifetimes {
     static final int BYTES_AN_OBJECT = 3 * Long.BYTES;
     static final int OBJECTS_A_BLOCK = 1024;
 
-    private final long mostBlocks;
+    private final long maxBlocks;
     private final Map<String, Long> existingSince = new HashMap<>();
 
     /** In the order of the deletions. */
@@ -34,9 +34,9 @@ final class Lifetimes {
         }
     }
 
-    /** @param mostDeleted with more deleted objects than about so many, it drops the oldest */
-    Lifetimes(long mostDeleted) {
-        this.mostBlocks = Math.max(1, mostDeleted / OBJECTS_A_BLOCK);
+    /** @param maxDeleted with more deleted objects than about so many, it drops the oldest */
+    Lifetimes(long maxDeleted) {
+        this.maxBlocks = Math.max(1, maxDeleted / OBJECTS_A_BLOCK);
     }
 
     /** Takes the next row of the journal. */
@@ -50,7 +50,7 @@ final class Lifetimes {
             return;
         }
         if (deleted.isEmpty() || deleted.getLast().size == OBJECTS_A_BLOCK) {
-            if (deleted.size() == mostBlocks) {
+            if (deleted.size() == maxBlocks) {
                 dropUpTo(deleted.getFirst().last());
             }
             deleted.addLast(new Block());

@@ -28,7 +28,7 @@ final class NameIndex {
 
     private static final String NAMED = "SELECT persistence_id FROM event_journal WHERE ordering = ANY(?)";
 
-    private final long mostDeleted;
+    private final long maxDeleted;
     private Lifetimes lifetimes;
     private long compacted;
     private volatile long position;
@@ -37,9 +37,9 @@ final class NameIndex {
         this(Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP / Lifetimes.BYTES_AN_OBJECT);
     }
 
-    NameIndex(long mostDeleted) {
-        this.mostDeleted = mostDeleted;
-        this.lifetimes = new Lifetimes(mostDeleted);
+    NameIndex(long maxDeleted) {
+        this.maxDeleted = maxDeleted;
+        this.lifetimes = new Lifetimes(maxDeleted);
     }
 
     /** The last revision that it has read. */
@@ -52,7 +52,7 @@ final class NameIndex {
         if (snapshot.extent().compacted() > compacted) {
             compacted = snapshot.extent().compacted();
             if (compacted > position) { // deletions that it has not read may be gone
-                lifetimes = new Lifetimes(mostDeleted);
+                lifetimes = new Lifetimes(maxDeleted);
                 position = 0;
             }
             lifetimes.dropUpTo(compacted);

@@ -103,8 +103,8 @@ final class NamesAt {
         String range = StateAt.hasNamesInGroups(snapshot) ? prefix : "";
         last = range;
         long rowsSince = snapshot.extent().head() - revision;
-        long mostNames = rowsSince <= recentRows ? Math.max(FEW_NAMES, rowsSince / ROWS_A_NAME) : Long.MAX_VALUE;
-        if (!walkToTheEnd(range, live, mostNames)) {
+        long maxNames = rowsSince <= recentRows ? Math.max(FEW_NAMES, rowsSince / ROWS_A_NAME) : Long.MAX_VALUE;
+        if (!walkToTheEnd(range, live, maxNames)) {
             found.addAll(live);
             addWritten();
         }
@@ -118,7 +118,7 @@ final class NamesAt {
     }
 
     /** Returns false if it has given up after so many names. */
-    private boolean walkToTheEnd(String range, Set<String> live, long mostNames) throws SQLException {
+    private boolean walkToTheEnd(String range, Set<String> live, long maxNames) throws SQLException {
         long begin = System.nanoTime();
         Parts.read(limit -> {
             if (System.nanoTime() - begin > LONGEST_WALK.toNanos()) {
@@ -128,10 +128,10 @@ final class NamesAt {
                         0);
             }
             long before = passed;
-            walk(range, live, (int) Math.min(limit, mostNames - passed));
-            return passed < mostNames ? (int) (passed - before) : 0;
+            walk(range, live, (int) Math.min(limit, maxNames - passed));
+            return passed < maxNames ? (int) (passed - before) : 0;
         });
-        return passed < mostNames;
+        return passed < maxNames;
     }
 
     private void walk(String range, Set<String> live, int limit) throws SQLException {

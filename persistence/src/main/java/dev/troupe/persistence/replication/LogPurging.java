@@ -36,10 +36,10 @@ final class LogPurging {
     void run(long now) {
         long flushed = member.applier().flushed().index();
         long bytes = member.effects().bytes();
-        long most = member.settings().keptBytes();
+        long maxBytes = member.settings().keptBytes();
         marks.add(new Mark(now, flushed, bytes));
         while (now - marks.element().nanos() > LONGEST_NANOS
-                || bytes - marks.element().bytes() > most) {
+                || bytes - marks.element().bytes() > maxBytes) {
             marks.remove();
             expired = marks.element().index();
         }

@@ -19,7 +19,7 @@ public final class DriverTable {
     static final List<String> RESOURCES =
             List.of(Resources.CSI_DRIVERS, Resources.CSI_NODES, Resources.CSI_STORAGE_CAPACITIES);
 
-    private final Map<String, Map<String, Integer>> mostVolumes = new HashMap<>();
+    private final Map<String, Map<String, Integer>> maxVolumes = new HashMap<>();
     private final Set<String> reporting = new HashSet<>();
     private final Map<ResourceKey, Capacity> capacities = new HashMap<>();
 
@@ -38,7 +38,7 @@ public final class DriverTable {
                                 driver.at("/allocatable/count").asInt());
                     }
                 }
-                mostVolumes.put(object.key().name(), limits);
+                maxVolumes.put(object.key().name(), limits);
             }
             case Resources.CSI_DRIVERS -> {
                 if (tree.at("/spec/storageCapacity").asBoolean()) {
@@ -61,7 +61,7 @@ public final class DriverTable {
     }
 
     void remove(ResourceKey key) {
-        mostVolumes.remove(key.name());
+        maxVolumes.remove(key.name());
         if (key.resource().equals(Resources.CSI_DRIVERS)) {
             reporting.remove(key.name());
         }
@@ -69,8 +69,8 @@ public final class DriverTable {
     }
 
     /** The maximum number of a driver's volumes on a node. */
-    public int mostVolumes(String node, String driver) {
-        return mostVolumes.getOrDefault(node, Map.of()).getOrDefault(driver, Integer.MAX_VALUE);
+    public int maxVolumes(String node, String driver) {
+        return maxVolumes.getOrDefault(node, Map.of()).getOrDefault(driver, Integer.MAX_VALUE);
     }
 
     /** Whether a driver can create a volume for this node, as far as it reports its space. */

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AutoscalerPropertyTest {
     private static final ResourceKey WEB = new ResourceKey(Resources.DEPLOYMENTS, "default", "web");
     private static final int STEPS = 60;
-    private static final int LEAST = 2;
-    private static final int MOST = 6;
+    private static final int MIN_REPLICAS = 2;
+    private static final int MAX_REPLICAS = 6;
 
     /** What one pod should use. */
     private static final int MILLIS = 50;
@@ -68,10 +68,10 @@ class AutoscalerPropertyTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void followsTheLoadWithinItsBounds(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        cluster.cluster.create(Builders.deployment("default", "web").replicas(LEAST));
+        cluster.cluster.create(Builders.deployment("default", "web").replicas(MIN_REPLICAS));
         cluster.cluster.subscribe(FeedFilter.of(Resources.DEPLOYMENTS), 0, change -> {
             int replicas = replicas();
-            if (replicas < LEAST || replicas > MOST) {
+            if (replicas < MIN_REPLICAS || replicas > MAX_REPLICAS) {
                 violations.add(replicas);
             }
         });
@@ -85,7 +85,7 @@ class AutoscalerPropertyTest {
                   maxReplicas: %d
                   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}
                   metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}]
-                """.formatted(LEAST, MOST));
+                """.formatted(MIN_REPLICAS, MAX_REPLICAS));
         for (int step = 0; step < STEPS; step++) {
             switch (random.nextInt(4)) {
                 case 0 -> cluster.restart();
@@ -94,7 +94,7 @@ class AutoscalerPropertyTest {
             }
             cluster.clock.advance(AutoscalerReconciler.INTERVAL);
         }
-        int wanted = LEAST + random.nextInt(MOST - LEAST + 1);
+        int wanted = MIN_REPLICAS + random.nextInt(MAX_REPLICAS - MIN_REPLICAS + 1);
         loadMillis = wanted * MILLIS - 5; // Shares are rounded up.
         for (int i = 0; i < 40; i++) {
             run();

@@ -66,7 +66,7 @@ final class Congestion {
             return entries.stream().mapToLong(Entry::value);
         }
 
-        long most() {
+        long max() {
             return values().max().orElse(0);
         }
     }
@@ -117,7 +117,7 @@ final class Congestion {
 
     private void conclude(int workers) {
         boolean before = crowded;
-        crowded = starting || falls.values().sum() >= CROWD || (before && returns.most() + lags.most() > 0);
+        crowded = starting || falls.values().sum() >= CROWD || (before && returns.max() + lags.max() > 0);
         if (crowded != before) {
             LOG.info(
                     "{} of {} workers are overdue; {}",
@@ -125,8 +125,8 @@ final class Congestion {
                     workers,
                     crowded ? "they get more time while some of them return" : "the usual times hold again");
         }
-        long forCrowd = crowded ? WINDOW + 2 * returns.most() : 0;
-        allowanceNanos = Math.min(forCrowd + 2 * lags.most(), MAX_ALLOWANCE);
+        long forCrowd = crowded ? WINDOW + 2 * returns.max() : 0;
+        allowanceNanos = Math.min(forCrowd + 2 * lags.max(), MAX_ALLOWANCE);
     }
 
     /**

@@ -34,7 +34,7 @@ public final class TerminatedPods implements Reconciler<String> {
     private static final int AT_ONCE = 100;
 
     private final ObjectWriter writer;
-    private final int most;
+    private final int maxPods;
     private final Map<ResourceKey, Finished> byKey = new HashMap<>();
     private final TreeSet<Finished> inOrder = new TreeSet<>(Comparator.comparing((Finished pod) -> !pod.evicted())
             .thenComparing(Finished::created)
@@ -48,19 +48,19 @@ public final class TerminatedPods implements Reconciler<String> {
         return create(context, root.getInt("troupe.terminated-pod-gc-threshold"));
     }
 
-    /** @param most how many finished pods may stay; 0 or less for any number */
-    static Behavior<ReconcileLoop.Message> create(Controller.Context context, int most) {
-        return ReconcileLoop.create(context, new TerminatedPods(context, most));
+    /** @param maxPods how many finished pods may stay; 0 or less for any number */
+    static Behavior<ReconcileLoop.Message> create(Controller.Context context, int maxPods) {
+        return ReconcileLoop.create(context, new TerminatedPods(context, maxPods));
     }
 
-    private TerminatedPods(Controller.Context context, int most) {
+    private TerminatedPods(Controller.Context context, int maxPods) {
         this.writer = new ObjectWriter(context, LostNodePods.COMPONENT).because(Reason.LIMIT.at(0));
-        this.most = most;
+        this.maxPods = maxPods;
     }
 
     @Override
     public List<FeedFilter> watched() {
-        return most > 0 ? List.of(FeedFilter.of(Resources.PODS)) : List.of();
+        return maxPods > 0 ? List.of(FeedFilter.of(Resources.PODS)) : List.of();
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class TerminatedPods implements Reconciler<String> {
             byKey.put(pod.key(), finished);
             inOrder.add(finished);
         }
-        if (inOrder.size() > most) {
+        if (inOrder.size() > maxPods) {
             queue.accept(ALL);
         }
     }
@@ -88,7 +88,7 @@ public final class TerminatedPods implements Reconciler<String> {
     @Override
     public CompletionStage<ReconcileResult> reconcile(String all) {
         return ReconcileResult.all(inOrder.stream()
-                .limit(Math.clamp((long) inOrder.size() - most, 0, AT_ONCE))
+                .limit(Math.clamp((long) inOrder.size() - maxPods, 0, AT_ONCE))
                 .map(pod -> ReconcileResult.of(writer.deleteNow(pod.key(), pod.uid())))
                 .toList());
     }

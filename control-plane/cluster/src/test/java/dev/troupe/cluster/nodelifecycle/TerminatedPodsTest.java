@@ -27,9 +27,9 @@ class TerminatedPodsTest {
         testKit.shutdownTestKit();
     }
 
-    private void start(int most) {
+    private void start(int maxPods) {
         testKit.spawn(
-                TerminatedPods.create(new Controller.Context(cluster, cluster, new RecordedEvents(), clock), most));
+                TerminatedPods.create(new Controller.Context(cluster, cluster, new RecordedEvents(), clock), maxPods));
     }
 
     private void pod(String name, String phase, String reason) {

@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param memory how much memory must be free, otherwise pods are evicted
  * @param pids the same for process ids
- * @param mostImagesTold how many images the Node object lists, the largest
+ * @param maxReportedImages how many images the Node object lists, the largest
  * @param pressureTransition how long the node reports pressure after a shortage was last seen
  */
 public record StorageSettings(
@@ -17,7 +17,7 @@ public record StorageSettings(
         DiskThresholds thresholds,
         DiskThresholds.Least memory,
         DiskThresholds.Least pids,
-        int mostImagesTold,
+        int maxReportedImages,
         Duration pressureTransition,
         SoftEviction soft) {
 

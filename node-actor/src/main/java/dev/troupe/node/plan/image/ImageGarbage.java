@@ -104,13 +104,13 @@ public final class ImageGarbage {
 
     /** The next image to remove because it was unused for too long. */
     public Optional<ImageFacts> nextOutdated(List<ImageFacts> images, Set<String> used, Policy policy, Instant now) {
-        Duration most = policy.maximumAge();
+        Duration maxAge = policy.maximumAge();
         // Uses before the start of this agent are unknown.
-        if (most.isZero() || !now.isAfter(begun.plus(most))) {
+        if (maxAge.isZero() || !now.isAfter(begun.plus(maxAge))) {
             return Optional.empty();
         }
         return next(images, used, policy, now)
-                .filter(image -> now.isAfter(sighting(image).lastNeeded().plus(most)));
+                .filter(image -> now.isAfter(sighting(image).lastNeeded().plus(maxAge)));
     }
 
     private Sighting sighting(ImageFacts image) {

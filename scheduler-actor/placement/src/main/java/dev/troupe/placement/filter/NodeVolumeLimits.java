@@ -63,8 +63,8 @@ public final class NodeVolumeLimits implements Filter {
             return true;
         }
         for (Map.Entry<String, Set<String>> own : volumes.entrySet()) {
-            int most = nodes.volumes().drivers().mostVolumes(nodes.name(place), own.getKey());
-            if (most < Integer.MAX_VALUE && count(nodes, place, own.getKey(), own.getValue()) > most) {
+            int limit = nodes.volumes().drivers().maxVolumes(nodes.name(place), own.getKey());
+            if (limit < Integer.MAX_VALUE && count(nodes, place, own.getKey(), own.getValue()) > limit) {
                 return false;
             }
         }

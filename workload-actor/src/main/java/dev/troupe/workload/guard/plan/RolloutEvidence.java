@@ -59,7 +59,7 @@ public final class RolloutEvidence {
 
     private List<GuardPod> evicted = List.of();
     private Instant forgivenUntil;
-    private long mostReady;
+    private long maxReady;
     private boolean rolledOut;
     private String doubt = "the rollout did not finish";
 
@@ -170,7 +170,7 @@ public final class RolloutEvidence {
 
     private GuardFinding withoutCharge(List<GuardPod> fresh, Duration window, Duration minReady, Instant now) {
         boolean lived = fresh.stream().anyMatch(pod -> pod.isReadyFor(window, now) && pod.isReadyFor(minReady, now));
-        boolean untried = fresh.isEmpty() && evicted.isEmpty() && mostReady == 0;
+        boolean untried = fresh.isEmpty() && evicted.isEmpty() && maxReady == 0;
         if (calm.compareTo(window) >= 0 && fresh.stream().allMatch(GuardPod::isReady) && (lived || untried)) {
             return untried && changesTemplate()
                     ? new GuardFinding.Unclear("no pod has started with it")
@@ -226,12 +226,12 @@ public final class RolloutEvidence {
         evicted = failed;
         long ready = fresh.stream().filter(GuardPod::isReady).count();
         if (scene.workload().isPaused()
-                || ready > mostReady
+                || ready > maxReady
                 || fresh.stream().anyMatch(GuardPod::awaitsMigration)
                 || (!rolledOut && scene.pods().stream().anyMatch(pod -> pod.isStopping(now)))) {
             progress = clock;
         }
-        mostReady = Math.max(mostReady, ready);
+        maxReady = Math.max(maxReady, ready);
         // Pods for which there is no room would be missing with the old template too.
         boolean replaced = ready > 0
                 && !scene.needsMore()

@@ -104,8 +104,8 @@ class RandomLoadTest {
             List<Boolean> allowed = new ArrayList<>();
             for (ScalingRules.Policy policy : rules.policies()) {
                 int start = replicas.floorEntry(now.minus(policy.period())).getValue();
-                double most = policy.percent() ? start * policy.value() / 100.0 : policy.value();
-                allowed.add(up ? change.to() < start + most + 1 : change.to() > start - most - 1);
+                double maxChange = policy.percent() ? start * policy.value() / 100.0 : policy.value();
+                allowed.add(up ? change.to() < start + maxChange + 1 : change.to() > start - maxChange - 1);
             }
             assertThat(rules.select()).isNotEqualTo("Disabled");
             assertThat(allowed).as("%s by %s from %s", change, rules, replicas).contains(true);
