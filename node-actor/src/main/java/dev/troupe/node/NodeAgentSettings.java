@@ -34,12 +34,12 @@ import java.util.Optional;
  * The settings of an agent: {@code troupe.node} of the configuration, whose reference.conf explains each entry.
  *
  * @param registration values for the Node object: {@code taints}, {@code pod-cidr}, {@code annotations}
- * @param endpointPort 0 for none
- * @param singleProcessOomKill empty for the default of the host's control groups
- * @param staticPodPath empty for no static pods
- * @param maxParallelImagePulls 0 for no limit
- * @param milliCpu 0 for the machine's capacity
- * @param memoryBytes 0 for the machine's capacity
+ * @param endpointPort the port of the node's endpoint, or 0 if it has none
+ * @param singleProcessOomKill whether a lack of memory kills only one process of a container; empty for the default of the host's control groups
+ * @param staticPodPath the path of the manifests of static pods; empty if the node runs none
+ * @param maxParallelImagePulls the maximum number of images that are pulled at once, or 0 for no limit
+ * @param milliCpu the processor capacity of the node in millicores, or 0 for the machine's capacity
+ * @param memoryBytes the memory capacity of the node, or 0 for the machine's capacity
  */
 public record NodeAgentSettings(
         String name,
@@ -74,7 +74,7 @@ public record NodeAgentSettings(
         int maxParallelImagePulls,
         ShutdownSettings shutdown) {
 
-    /** @param node the object at {@code troupe.node} */
+    /** Reads the settings from the object at {@code troupe.node}. */
     public static NodeAgentSettings of(Config node) {
         String name = node.getString("name").isEmpty() ? hostname() : node.getString("name");
         Map<String, String> labels = new LinkedHashMap<>();

@@ -254,7 +254,7 @@ public final class Persistence implements Extension {
      * Opens the journal in this node's embedded database to further control nodes, unless it is open. Writes wait meanwhile,
      * for about a second.
      *
-     * @param uid of this node's actor system
+     * @param uid the uid of this node's actor system
      */
     public synchronized JournalGroup replicate(long uid) throws IOException, SQLException {
         Replication own = Objects.requireNonNull(replication, "an external database is not replicated");

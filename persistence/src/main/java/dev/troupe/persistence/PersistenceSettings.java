@@ -17,7 +17,7 @@ import java.time.Duration;
  *
  * @param database {@code embedded}, or the JDBC URL of an external PostgreSQL
  * @param user the role for that URL; empty if the URL contains it
- * @param password its password; empty if the URL contains it or the server requires none
+ * @param password the password of that role; empty if the URL contains it or the server requires none
  * @param connectTimeout how long one attempt to connect may take, and so how soon a write fails in an outage
  * @param startTimeout how long to wait for the database at the start
  * @param connections the maximum number of concurrent reads
@@ -50,7 +50,7 @@ public record PersistenceSettings(
         }
     }
 
-    /** @param root the whole configuration, with the section {@code troupe.persistence} */
+    /** Reads the settings from the root of the configuration. */
     public static PersistenceSettings from(Config root) {
         Config config = root.getConfig("troupe.persistence");
         HistorySettings history = HistorySettings.from(config.getConfig("history"));

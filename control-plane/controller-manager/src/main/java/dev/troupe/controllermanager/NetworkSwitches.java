@@ -10,7 +10,7 @@ public record NetworkSwitches(Set<NetworkPart> disabled) {
         disabled = Set.copyOf(disabled);
     }
 
-    /** @param root the whole configuration */
+    /** Reads the settings from the root of the configuration. */
     public static NetworkSwitches from(Config root) {
         return new NetworkSwitches(NetworkPart.parseAll(root.getStringList(NetworkPart.SETTING)));
     }

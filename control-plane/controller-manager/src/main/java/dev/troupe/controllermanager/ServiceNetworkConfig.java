@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 /**
  * The addresses and ports that Services share.
  *
- * @param network as the settings have it; the cluster may have gained a family since
+ * @param network the network of Services as the settings have it; the cluster may have gained a family since
  * @param links the networks to which this node is attached now
- * @param sharedAddress of the API; empty for none
+ * @param sharedAddress the shared address of the API; empty if there is none
  */
 public record ServiceNetworkConfig(
         ClusterNetwork network,
@@ -97,7 +97,7 @@ public record ServiceNetworkConfig(
                 .toList();
     }
 
-    /** @param feed requested with the first write of a Service */
+    /** @param feed supplies the feed, and is not called before the first write of a Service */
     public ServiceRanges clusterIps(Supplier<ChangeFeed> feed) {
         return new ServiceRanges(network, links, feed);
     }
@@ -112,7 +112,7 @@ public record ServiceNetworkConfig(
                 feed);
     }
 
-    /** @param context requested with the first claim */
+    /** @param context supplies the context, and is not called before the first claim */
     public Allocator allocator(Supplier<Controller.Context> context) {
         Controller.Context parts = context.get();
         // Many threads share it.

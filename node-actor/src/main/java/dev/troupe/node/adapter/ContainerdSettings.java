@@ -11,18 +11,18 @@ import java.util.List;
 /**
  * The folder and the programs of Troupe's own containerd. Two nodes on one machine differ in {@code directory} only.
  *
- * @param directory holds everything: configuration, socket, log, images, state; at most {@value #MAX_DIRECTORY_BYTES}
+ * @param directory the directory for configuration, socket, log, images, state; at most {@value #MAX_DIRECTORY_BYTES}
  *     bytes long, because a unix socket's path is limited
- * @param containerd the program
+ * @param containerd the path of the program containerd
  * @param ctr containerd's own client, used to load image archives
- * @param cniPlugins folder of the standard network plugins
- * @param cniConfig folder of the network configuration that the pod network writes
- * @param registries folder with a folder for each registry, in containerd's own format (hosts.toml)
- * @param ociRuntimes names of the OCI runtimes to use; the first that works is chosen
- * @param pauseImage full name of the pause image, whose container holds a pod's namespaces
+ * @param cniPlugins the folder of the standard network plugins
+ * @param cniConfig the folder of the network configuration that the pod network writes
+ * @param registries the folder with a folder for each registry, in containerd's own format (hosts.toml)
+ * @param ociRuntimes the names of the OCI runtimes to use; the first that works is chosen
+ * @param pauseImage the full name of the pause image, whose container holds a pod's namespaces
  * @param restrictOomScoreAdj whether containers' OOM scores are limited to what this process may set; needed without
  *     CAP_SYS_RESOURCE
- * @param handlers those beside the default one
+ * @param handlers the runtime handlers beside the default one
  * @param seLinux whether containers get SELinux labels
  */
 public record ContainerdSettings(

@@ -64,7 +64,7 @@ public final class NodeCgroup {
 
     /**
      * @param mount where the cgroup file systems are, usually /sys/fs/cgroup
-     * @param path as {@code /troupe-1-nodes}
+     * @param path the path of the control group, such as {@code /troupe-1-nodes}
      */
     public NodeCgroup(Path mount, String path) {
         this(mount, path, WEIGHT);

@@ -43,7 +43,7 @@ public final class ImageArchive {
     }
 
     /**
-     * @param architecture as Java names it; {@code aarch64} is OCI's arm64
+     * @param architecture the architecture of the processor, as Java names it; {@code aarch64} is OCI's arm64
      */
     ImageArchive(String architecture) {
         this.architecture = architecture.equals("aarch64") ? "arm64" : architecture;

@@ -11,8 +11,8 @@ public interface ImagePuller {
     /**
      * One attempt to pull an image.
      *
-     * @param image with a tag or a digest
-     * @param credential null to pull anonymously
+     * @param image the name of the image, with a tag or a digest
+     * @param credential the credential for the registry, or null to pull anonymously
      * @param always whether the pod's policy demands that the registry confirms the image
      * @param granted gets the id of an image that does not come from its registry, before it is stored; blocks briefly
      * @param fromNode gets a message for the pod if another node has helped

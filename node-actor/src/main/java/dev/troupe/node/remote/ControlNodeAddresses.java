@@ -34,7 +34,7 @@ public final class ControlNodeAddresses {
     private volatile Optional<JournalIdentity> journal;
 
     /**
-     * @param configured {@code host:port} each
+     * @param configured the addresses from the settings, each as {@code host:port}
      * @param memory a file for the reported addresses; its folder is created if it is missing
      */
     public ControlNodeAddresses(List<String> configured, Path memory) {

@@ -13,9 +13,9 @@ import java.util.List;
 /**
  * A container that runs according to its pod's status.
  *
- * @param id the runtime's id
- * @param image as its pod's status shows it
- * @param group its control group; empty if only the runtime knows it
+ * @param id the id that the runtime has given the container
+ * @param image the image of the container, as its pod's status shows it
+ * @param group the control group of the container; empty if only the runtime knows it
  */
 public record RunningContainer(String id, String name, String image, Instant startedAt, String group) {
     private static final List<String> LISTS =

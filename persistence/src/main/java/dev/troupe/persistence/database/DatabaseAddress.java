@@ -3,9 +3,9 @@ package dev.troupe.persistence.database;
 /**
  * The address of the database and the credentials.
  *
- * @param jdbcUrl {@code jdbc:postgresql://host:port/name}
+ * @param jdbcUrl the URL of the database, in the form {@code jdbc:postgresql://host:port/name}
  * @param user the database role; empty if the URL contains it
- * @param password empty if the URL contains it or the server requires none
+ * @param password the password of the role; empty if the URL contains it or the server requires none
  */
 public record DatabaseAddress(String jdbcUrl, String user, String password) {
     public DatabaseAddress {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A committed row in memory, with the object instead of its bytes.
  *
- * @param type null for a row of another persistent actor, for which only the numbers matter
- * @param object null likewise
+ * @param type the type of the change, or null for a row of another persistent actor, for which only the numbers matter
+ * @param object the object that the row stores, or null for a row of another persistent actor
  */
 public record CommittedRow(
         long revision,

@@ -198,7 +198,7 @@ public final class JournalGroup implements Replicas {
     /**
      * Hands the lead over, and stops. A removed member stays until it has lost its role, which may need its vote.
      *
-     * @param late whether to stop waiting for that
+     * @param late tells whether to stop waiting for the loss of the role
      */
     public void close(BooleanSupplier late) throws IOException, SQLException {
         if (!member.host().isRestarting()) {

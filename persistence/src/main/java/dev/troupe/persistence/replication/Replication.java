@@ -216,7 +216,7 @@ public final class Replication {
      * Makes this node the only member of a new group. Nothing may write to the journal meanwhile. After a failure or a crash,
      * the node writes directly again.
      *
-     * @param uid of this node's actor system
+     * @param uid the uid of this node's actor system
      */
     public JournalGroup found(MemberHost host, long uid) throws IOException, SQLException {
         files.reset();

@@ -8,11 +8,11 @@ import java.util.List;
 /**
  * The section {@code troupe.persistence.replication}, and what it needs of the node's other settings.
  *
- * @param name of this node
- * @param host its address
- * @param directory for the log, inside that of the embedded database
+ * @param name the name of this node
+ * @param host the address of this node
+ * @param directory the directory of the log, which is inside that of the embedded database
  * @param certificates the directory with {@code node.crt}, {@code node.key} and {@code ca.crt}
- * @param join {@code host:port} of members from which a node without a journal gets one
+ * @param join the {@code host:port} of each of the members from which a node without a journal gets one
  * @param keptBytes how much of the log is kept for a member that is away
  */
 public record ReplicationSettings(
@@ -30,7 +30,7 @@ public record ReplicationSettings(
     /** Whether a node with a journal of its own opens it to others at its start, and not only when one asks to join. */
     public static final String START = "troupe.persistence.replication.start";
 
-    /** @param root the whole configuration */
+    /** Reads the settings from the root of the configuration. */
     public static ReplicationSettings from(Config root) {
         Config config = root.getConfig("troupe.persistence.replication");
         Path directory = Path.of(root.getString("troupe.persistence.embedded.directory"), "raft");

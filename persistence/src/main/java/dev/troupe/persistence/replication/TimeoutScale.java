@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The setting {@code troupe.timeout-scale}, which stretches all times of elections, failure detection and entity leases.
  *
- * @param factor from 1 to 100
+ * @param factor the factor by which the times are multiplied, from 1 to 100
  */
 public record TimeoutScale(double factor) {
     private static final String SETTING = "troupe.timeout-scale";
@@ -18,7 +18,7 @@ public record TimeoutScale(double factor) {
         }
     }
 
-    /** @param root the whole configuration */
+    /** Reads the setting from the root of the configuration. */
     public static TimeoutScale from(Config root) {
         return new TimeoutScale(root.getDouble(SETTING));
     }

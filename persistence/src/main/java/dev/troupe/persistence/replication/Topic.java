@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * A kind of question between members. Questions and answers are records, sent as JSON; an answer of bytes is sent as it is.
  *
- * @param name must stay, so that members of different versions understand each other
+ * @param name the name of the topic; it must not change, so that members of different versions understand each other
  */
 public record Topic<Q, A>(String name, Class<Q> question, Class<A> answer) {
     /** A question or an answer without content. */

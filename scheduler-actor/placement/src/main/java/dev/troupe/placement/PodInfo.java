@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param object the parsed object
  * @param nodeName the node to which it is bound, empty while it is pending
- * @param finished Succeeded or Failed: it uses no resources of its node any more
- * @param gated it has scheduling gates and must wait
- * @param neededFeature it runs only on nodes whose version has this
- * @param rank its priority
- * @param nodeSelector required labels of the node
+ * @param finished whether the pod has succeeded or failed, so that it uses no resources of its node any more
+ * @param gated whether the pod has scheduling gates and must wait
+ * @param neededFeature the feature that the version of its node must have
+ * @param rank the priority of the pod
+ * @param nodeSelector the labels that its node must have
  * @param requiredTerms required node affinity of which one term must match, null if the pod has none
- * @param preferred preferred node affinity
- * @param affinity affinity and anti-affinity to other pods
- * @param spread topology spread constraints
- * @param claims its PersistentVolumeClaims
- * @param deviceClaims its ResourceClaims
+ * @param preferred the preferred node affinity of the pod
+ * @param affinity the affinity and anti-affinity to other pods
+ * @param spread the topology spread constraints of the pod
+ * @param claims the PersistentVolumeClaims of the pod
+ * @param deviceClaims the ResourceClaims of the pod
  * @param refusal the message of its PodScheduled condition, empty for none
  */
 public record PodInfo(

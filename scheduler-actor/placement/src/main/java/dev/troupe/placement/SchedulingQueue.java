@@ -38,7 +38,7 @@ public final class SchedulingQueue {
     private long arrivals;
 
     /**
-     * @param longestParking after this time a parked pod is tried without an event
+     * @param longestParking the time after which a parked pod is tried without an event
      */
     public SchedulingQueue(BackOff backOff, Duration longestParking) {
         this.backOff = backOff;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * The section {@code troupe.joining}, whose reference.conf explains each entry.
  *
  * @param announced whether the control nodes announce the endpoint's address
- * @param workerDomains below which the names of workers may be in their certificates
+ * @param workerDomains the domains below which the names of workers may be in their certificates
  * @param overlay the numbers of {@code troupe.overlay}
  * @param firstTokens a file with tokens to create in the cluster
  */
@@ -32,7 +32,7 @@ public record JoiningSettings(
         workerDomains = List.copyOf(workerDomains);
     }
 
-    /** @param root the whole configuration */
+    /** Reads the settings from the root of the configuration. */
     public static JoiningSettings from(Config root) {
         Config config = root.getConfig("troupe.joining");
         String tokens = config.getString("first-tokens");

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 /**
  * Who votes, by the members' ids.
  *
- * @param listeners members that apply the log and have no vote
- * @param formerVoters while the voters change, those before the change; otherwise empty
+ * @param listeners the members that apply the log and have no vote
+ * @param formerVoters the voters from before a change that is under way; empty if none is
  */
 public record Roles(Set<String> voters, Set<String> listeners, Set<String> formerVoters) {
     /** Those of a member whose log does not name any yet. */

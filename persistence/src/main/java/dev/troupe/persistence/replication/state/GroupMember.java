@@ -3,13 +3,13 @@ package dev.troupe.persistence.replication.state;
 /**
  * A control node that keeps a copy of the journal.
  *
- * @param id new for each join, because a member that has lost its log must not vote again
- * @param name of its Node
- * @param address {@code host:port} of its log
+ * @param id the id of the member; it is new for each join, because a member that has lost its log must not vote again
+ * @param name the name of its Node
+ * @param address the {@code host:port} of its log
  * @param removed whether it must leave for good
  * @param incarnation the latest start of its JVM that has sent a command
- * @param number the last command of that incarnation
- * @param uid of that incarnation's actor system; 0 until it enters the gossip cluster
+ * @param number the number of the last command of that incarnation
+ * @param uid the uid of that incarnation's actor system; 0 until it enters the gossip cluster
  * @param down whether that incarnation must end
  */
 public record GroupMember(

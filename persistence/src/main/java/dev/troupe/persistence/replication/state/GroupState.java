@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that the members agree on beside the journal's rows. It depends only on the log: no clock and no chance.
  *
- * @param group a UUID; new after each restoration and recovery
- * @param epoch counts the foundings of the gossip cluster
+ * @param group the UUID of the group, which is new after each restoration and recovery
+ * @param epoch the number of times that the gossip cluster has been founded
  * @param head the newest revision
- * @param hash of all rows since the group was founded
- * @param compacted history before this revision may be deleted
+ * @param hash the hash of all rows since the group was founded
+ * @param compacted the revision before which history may be deleted
  * @param finished the newest schema whose upgrade is finished
  */
 public record GroupState(
@@ -27,7 +27,7 @@ public record GroupState(
     /**
      * A group of one.
      *
-     * @param uid of the founder's actor system, whose gossip cluster continues
+     * @param uid the uid of the founder's actor system, whose gossip cluster continues
      */
     public static GroupState founded(
             UUID group, GroupMember founder, long incarnation, long uid, long head, int schema) {

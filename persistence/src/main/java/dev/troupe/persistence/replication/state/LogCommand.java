@@ -19,14 +19,14 @@ public sealed interface LogCommand {
     /**
      * The sender is about to join the gossip cluster. Refused if that cluster has been replaced.
      *
-     * @param uid of the sender's actor system
+     * @param uid the uid of the sender's actor system
      */
     record Enter(long epoch, long uid) implements LogCommand {}
 
     /**
      * The sender founds a gossip cluster, and all members of the last one are down. Refused if another has been faster.
      *
-     * @param epoch that of the last gossip cluster
+     * @param epoch the epoch of the last gossip cluster
      */
     record Found(long epoch, long uid) implements LogCommand {}
 

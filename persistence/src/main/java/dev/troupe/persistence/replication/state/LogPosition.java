@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The last entry of the log that has changed a database, and the state after it: a row of {@code troupe_log_position}.
  *
- * @param index -1 before the first entry
+ * @param index the index of an entry of the log, or -1 before the first entry
  */
 public record LogPosition(long term, long index, GroupState state) {
     static final String INSERT = "INSERT INTO troupe_log_position (log_index, term, state) VALUES (?, ?, ?)";
