@@ -77,12 +77,12 @@ final class WriteBatches {
     }
 
     /** Removes the oldest jobs, until they have that many rows. */
-    List<WriteJob> poll(int maxRows) {
+    List<WriteJob> poll(int rowLimit) {
         lock.lock();
         try {
             List<WriteJob> batch = new ArrayList<>();
             for (int rows = 0;
-                    rows < maxRows && !jobs.isEmpty();
+                    rows < rowLimit && !jobs.isEmpty();
                     rows += batch.getLast().rows().size()) {
                 batch.add(jobs.remove());
             }

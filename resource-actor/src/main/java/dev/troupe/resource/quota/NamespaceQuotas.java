@@ -49,7 +49,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
     private final NamespaceLedger ledger;
     private final QuotaStatus status;
     private final List<QuotaCommand.Charge> waiting = new ArrayList<>();
-    private final Set<Long> checking = new HashSet<>();
+    private final Set<Long> lookupsUnderWay = new HashSet<>();
     private List<QuotaCommand.Charge> doubtful = new ArrayList<>();
     private List<QuotaCommand.Charge> checking = List.of();
     private boolean synced;
@@ -140,7 +140,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
             case QuotaCommand.Opened opened -> openLater();
             case QuotaCommand.Charge charge -> charge(charge, false);
             case QuotaCommand.Settled settled -> {
-                checking.remove(settled.id());
+                lookupsUnderWay.remove(settled.id());
                 if (settled.revision() > 0) {
                     ledger.committed(settled.id(), settled.revision());
                 } else {
@@ -148,7 +148,7 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
                 }
             }
             case QuotaCommand.CaughtUp caughtUp -> caughtUp();
-            case QuotaCommand.LookupFailed(long id) -> checking.remove(id);
+            case QuotaCommand.LookupFailed(long id) -> lookupsUnderWay.remove(id);
             case QuotaCommand.Tick tick -> tick();
             case QuotaCommand.StatusDue due -> status.write(ledger);
             case QuotaCommand.StatusWritten(StoredObject quota) -> {
@@ -261,13 +261,13 @@ final class NamespaceQuotas extends InformerBehavior<QuotaCommand> {
         if (ledger.expire(now())) {
             changed();
         }
-        ledger.overdue(now()).forEach(this::check);
+        ledger.overdue(now()).forEach(this::lookUp);
         tickLater();
     }
 
     /** Asks the entity for the result of a write whose sender did not report one. */
-    private void check(NamespaceLedger.Open write) {
-        if (checking.add(write.id())) {
+    private void lookUp(NamespaceLedger.Open write) {
+        if (lookupsUnderWay.add(write.id())) {
             getContext()
                     .pipeToSelf(
                             parts.objects().get(write.key()),
