@@ -141,19 +141,19 @@ public final class JournalRoom implements JournalSpace, AutoCloseable {
 
     @Override
     public List<DroppedHistory> dropped() {
-        return answer(limit::requests);
+        return answer(limit::orders);
     }
 
     @Override
     public List<Gap> gaps(ResourceKey key) {
-        List<DroppedHistory> requests = dropped().stream()
-                .filter(request -> request.resource().equals(key.resource()))
+        List<DroppedHistory> orders = dropped().stream()
+                .filter(order -> order.resource().equals(key.resource()))
                 .toList();
-        return requests.isEmpty()
+        return orders.isEmpty()
                 ? List.of()
                 : answer(() -> {
                     try (Snapshot snapshot = parts.reader().snapshot()) {
-                        return HistoryDropper.gaps(snapshot, key, requests);
+                        return HistoryDropper.gaps(snapshot, key, orders);
                     }
                 });
     }
