@@ -216,10 +216,10 @@ class LogPublisherTest {
     }
 
     /** Follows the log with a subscriber that takes the first line and then nothing, while a second one waits. */
-    private Reader stalled(long mostHeldBytes) throws IOException {
+    private Reader stalled(long maxHeldBytes) throws IOException {
         lines(1, 1);
         Reader reader = new Reader(1);
-        new LogPublisher(log(), FOLLOW, () -> true, mostHeldBytes).subscribe(reader);
+        new LogPublisher(log(), FOLLOW, () -> true, maxHeldBytes).subscribe(reader);
         await().until(() -> reader.text.length() > 0);
         lines(2, 2);
         return reader;
@@ -272,9 +272,9 @@ class LogPublisherTest {
         lines(1, 1);
         try (FollowedLog parts = new FollowedLog(log(), LogFile.newest(log()), Long.MAX_VALUE)) {
             Files.delete(log());
-            assertThat(parts.look()).as("the container is removed").isEqualTo(FollowedLog.Place.NEWEST);
+            assertThat(parts.poll()).as("the container is removed").isEqualTo(FollowedLog.Place.NEWEST);
             lines(9, 9);
-            assertThatThrownBy(parts::look).hasMessageContaining("lines may be missing");
+            assertThatThrownBy(parts::poll).hasMessageContaining("lines may be missing");
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 public final class JournalGroup implements Replicas {
     static final String NO_MAJORITY = "no majority of the control nodes confirms it";
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final LocalMember member;
     private final MemberStandings standings;
@@ -198,14 +198,14 @@ public final class JournalGroup implements Replicas {
     /**
      * Hands the lead over, and stops. A removed member stays until it has lost its role, which may need its vote.
      *
-     * @param late whether to stop waiting for that
+     * @param late tells whether to stop waiting for the loss of the role
      */
     public void close(BooleanSupplier late) throws IOException, SQLException {
         if (!member.host().isRestarting()) {
             standings.serving(false);
             clock().join(upkeep.handOver("it stops"));
             while (!member.wanted().contains(self()) && !standings.isDismissed() && !late.getAsBoolean()) {
-                clock().park(LOOK_NANOS);
+                clock().park(POLL_NANOS);
                 clock().join(standings.refresh());
                 clock().join(upkeep.handOver("it is removed"));
             }

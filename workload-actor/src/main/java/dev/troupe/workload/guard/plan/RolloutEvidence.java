@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what the pods say about one change. Its clock runs only while it looks, so neither a jump of the time nor an outage
+ * Collects what the pods say about one change. Its clock runs only while it is checking, so neither a jump of the time nor an outage
  * of the control plane counts against a pod. It is not stored: after a failover, the count begins again.
  */
 public final class RolloutEvidence {
-    /** How often to look. */
-    public static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    /** How often to check the pods. */
+    public static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** In this time a lost node is noticed, and trouble that has another cause reaches the old pods. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(15);
@@ -43,15 +43,23 @@ public final class RolloutEvidence {
     private final boolean resumed;
     private final RequestEvidence requests;
     private final Map<String, Tally> tallies = new HashMap<>();
-    private @Nullable Instant lastLook;
+    private @Nullable Instant lastCheck;
     private Duration clock = Duration.ZERO;
+
+    /** The reading of the clock when the rollout last made progress. */
     private Duration progress = Duration.ZERO;
+
+    /** For how long the finished rollout has run without a failure of a new pod. */
     private Duration calm = Duration.ZERO;
+
     private Duration withoutPods = Duration.ZERO;
+
+    /** For how long there has been evidence against the change without a break. */
     private Duration accused = Duration.ZERO;
+
     private List<GuardPod> evicted = List.of();
     private Instant forgivenUntil;
-    private long mostReady;
+    private long maxReady;
     private boolean rolledOut;
     private String doubt = "the rollout did not finish";
 
@@ -96,7 +104,7 @@ public final class RolloutEvidence {
         }
         if (!watched.seen().equals(seen)) {
             tallies.values().forEach(tally -> tally.forgive(clock)); // the edit may be the cure
-            forgivenUntil = Objects.requireNonNullElse(lastLook, since);
+            forgivenUntil = Objects.requireNonNullElse(lastCheck, since);
         }
         good = nextGood;
         change = watched.change();
@@ -105,13 +113,13 @@ public final class RolloutEvidence {
     }
 
     /** @param recent what the proxies have lately counted, by the addresses of pods */
-    public GuardFinding look(GuardScene scene, Duration window, Map<String, RequestCounts> recent, Instant now) {
-        boolean first = lastLook == null;
-        Duration step = lastLook == null
+    public GuardFinding check(GuardScene scene, Duration window, Map<String, RequestCounts> recent, Instant now) {
+        boolean first = lastCheck == null;
+        Duration step = lastCheck == null
                 ? Duration.ZERO
                 : Duration.ofMillis(
-                        Math.clamp(Duration.between(lastLook, now).toMillis(), 0, 2 * LOOK_EVERY.toMillis()));
-        lastLook = now;
+                        Math.clamp(Duration.between(lastCheck, now).toMillis(), 0, 2 * CHECK_INTERVAL.toMillis()));
+        lastCheck = now;
         clock = clock.plus(step);
         tallies.keySet().retainAll(scene.pods().stream().map(GuardPod::uid).collect(Collectors.toSet()));
         scene.pods().forEach(pod -> tally(pod, step, first));
@@ -133,28 +141,36 @@ public final class RolloutEvidence {
             forgivenUntil = now;
             fresh.forEach(pod -> of(pod).forgive(clock));
             // Failures that prove nothing against a change do not let it pass either.
-            calm = requests.charge(fresh, _ -> clock, recent).isPresent() ? Duration.ZERO : calm;
+            if (requests.charge(fresh, _ -> clock, recent).isPresent()) {
+                calm = Duration.ZERO;
+            }
         }
         advance(scene, fresh, now);
         boolean missing = excuse.isEmpty() && oldInTrouble == 0 && lacksPods(scene);
         withoutPods = missing ? withoutPods.plus(step) : Duration.ZERO;
         Optional<GuardFinding.Failed> charge = charge(scene, fresh, window, recent);
-        accused = charge.isPresent() && (!resumed || clock.compareTo(FIRST_CONTACT) > 0)
-                ? accused.plus(step)
-                : Duration.ZERO;
-        if (charge.isPresent() && accused.compareTo(CONFIRMATION) > 0) {
-            return charge.get();
+        boolean lostNodesAreKnown = !resumed || clock.compareTo(FIRST_CONTACT) > 0;
+        if (charge.isPresent() && lostNodesAreKnown) {
+            accused = accused.plus(step);
+            if (accused.compareTo(CONFIRMATION) > 0) {
+                return charge.get();
+            }
+        } else {
+            accused = Duration.ZERO;
         }
         boolean observable = !fresh.isEmpty() || scene.pods().stream().noneMatch(this::isNew);
-        calm = rolledOut && observable ? calm.plus(step) : calm;
-        return charge.isPresent()
-                ? new GuardFinding.Open(false, requests.oldErrorPercent())
-                : withoutCharge(fresh, window, scene.workload().minReady(), now);
+        if (rolledOut && observable) {
+            calm = calm.plus(step);
+        }
+        if (charge.isPresent()) {
+            return new GuardFinding.Open(false, requests.oldErrorPercent());
+        }
+        return withoutCharge(fresh, window, scene.workload().minReady(), now);
     }
 
     private GuardFinding withoutCharge(List<GuardPod> fresh, Duration window, Duration minReady, Instant now) {
         boolean lived = fresh.stream().anyMatch(pod -> pod.isReadyFor(window, now) && pod.isReadyFor(minReady, now));
-        boolean untried = fresh.isEmpty() && evicted.isEmpty() && mostReady == 0;
+        boolean untried = fresh.isEmpty() && evicted.isEmpty() && maxReady == 0;
         if (calm.compareTo(window) >= 0 && fresh.stream().allMatch(GuardPod::isReady) && (lived || untried)) {
             return untried && changesTemplate()
                     ? new GuardFinding.Unclear("no pod has started with it")
@@ -210,12 +226,12 @@ public final class RolloutEvidence {
         evicted = failed;
         long ready = fresh.stream().filter(GuardPod::isReady).count();
         if (scene.workload().isPaused()
-                || ready > mostReady
+                || ready > maxReady
                 || fresh.stream().anyMatch(GuardPod::awaitsMigration)
                 || (!rolledOut && scene.pods().stream().anyMatch(pod -> pod.isStopping(now)))) {
             progress = clock;
         }
-        mostReady = Math.max(mostReady, ready);
+        maxReady = Math.max(maxReady, ready);
         // Pods for which there is no room would be missing with the old template too.
         boolean replaced = ready > 0
                 && !scene.needsMore()
