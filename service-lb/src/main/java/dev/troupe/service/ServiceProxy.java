@@ -9,6 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final Map<String, JsonNode> services = new HashMap<>();
     private final Map<String, Map<String, JsonNode>> slices = new HashMap<>();
     private final Map<ResourceKey, String> owners = new HashMap<>();
@@ -66,10 +68,6 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private Optional<IpAddress> preferredApi = Optional.empty();
     private Set<IpFamily> families = Set.of();
     private Place place;
-    private boolean complete;
-    private boolean busy;
-    private boolean again;
-    private int failures;
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -128,6 +126,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Apply(), this::apply);
         this.told = told;
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
@@ -150,28 +149,28 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         switch (command) {
             case Changed changed -> changed(changed.change());
             case Complete all -> {
-                complete = true;
+                loop.loaded();
                 // Services that were deleted before this start must be removed too.
                 marked.addAll(told);
-                apply();
+                loop.request();
             }
             case Unreachable(Set<PeerMachine> silent) -> {
                 unreachable = silent;
                 marked.addAll(slices.keySet());
-                apply();
+                loop.request();
             }
             case OtherNodes(List<PeerMachine> others) -> use(others);
             case ApiPreferred(Optional<IpAddress> address) -> {
                 preferredApi = address;
                 marked.add(PreferredApi.SERVICE);
-                apply();
+                loop.request();
             }
             case Families(Set<IpFamily> now) -> {
                 families = now;
                 marked.addAll(services.keySet());
-                apply();
+                loop.request();
             }
-            case Apply apply -> apply();
+            case Apply apply -> loop.request();
             case Applied applied -> applied(applied.unanswered(), applied.failure());
         }
     }
@@ -189,27 +188,22 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 marked.add(name);
             }
         });
-        apply();
+        loop.request();
     }
 
     private void applied(Set<String> unanswered, @Nullable Throwable failure) {
-        busy = false;
         marked.addAll(unanswered);
         if (!unanswered.isEmpty()) {
             timers.startSingleTimer("health", new Apply(), TakenPorts.RETRY);
         }
         if (failure == null) {
-            failures = 0;
             underWay.stream().filter(this::isGone).forEach(told::remove);
+            loop.succeeded();
         } else {
             // All of it once more, with its dependencies.
             marked.addAll(underWay);
             getContext().getLog().warn("cannot apply changes of Services, retrying: {}", Failures.text(failure));
-            timers.startSingleTimer("apply", new Apply(), BackOff.HOST.after(++failures));
-        }
-        if (again) {
-            again = false;
-            apply();
+            loop.failed();
         }
     }
 
@@ -251,7 +245,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         } else {
             sliceChanged(key, deleted ? null : change.object().tree());
         }
-        apply();
+        loop.request();
     }
 
     private void sliceChanged(ResourceKey key, @Nullable JsonNode slice) {
@@ -272,14 +266,6 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     }
 
     private void apply() {
-        if (!complete) {
-            return;
-        }
-        if (busy) {
-            again = true;
-            return;
-        }
-        busy = true;
         Map<String, Seen> seen = new HashMap<>();
         for (String service : marked) {
             List<JsonNode> itsSlices =
@@ -296,13 +282,11 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         Set<IpAddress> own = new HashSet<>(place.addresses());
         own.addAll(parts.packets().access().own());
         IngressAccess ingresses = new IngressAccess(own, ingressPorts.of(parts.node()));
-        getContext()
-                .pipeToSelf(
-                        CompletableFuture.supplyAsync(
-                                        () -> tables(served, seen, ingresses, unanswered), parts.blocking())
-                                .thenCompose(tables -> parts.packets().balance(tables, ranges))
-                                .thenRun(() -> rotate(seen)),
-                        (done, failure) -> new Applied(unanswered, failure));
+        loop.run(
+                CompletableFuture.supplyAsync(() -> tables(served, seen, ingresses, unanswered), parts.blocking())
+                        .thenCompose(tables -> parts.packets().balance(tables, ranges))
+                        .thenRun(() -> rotate(seen)),
+                (done, failure) -> new Applied(unanswered, failure));
     }
 
     private List<IpNetwork> furtherRanges() {

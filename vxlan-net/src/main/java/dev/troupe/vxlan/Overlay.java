@@ -8,6 +8,7 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.FurtherServiceRanges;
@@ -56,16 +57,18 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     private final Parts parts;
-    private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final Map<String, PeerClaim> nodes = new HashMap<>();
     private final Map<String, JsonNode> serviceCidrs = new HashMap<>();
     private Peers peers = new Peers(List.of(), new TreeMap<>());
     private List<NodeFamily> families;
-    private boolean complete;
-    private boolean nodesChanged;
-    private boolean busy;
-    private boolean again;
-    private int failures;
+    private PeersState peersState = PeersState.CURRENT;
+
+    private enum PeersState {
+        CURRENT,
+        /** A Node has changed, and {@link NodesChanged} is in the mailbox. */
+        UPDATE_QUEUED
+    }
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -122,7 +125,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private Overlay(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Look(), this::look);
         this.families = parts.families().get();
         timers.startTimerWithFixedDelay("net", new KernelChanged(), POLL_INTERVAL);
         follow(parts.feed(), List.of(Resources.NODES, Resources.SERVICE_CIDRS), Changed::new, new Complete());
@@ -139,23 +142,24 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                 }
             }
             case Complete all -> {
-                complete = true;
+                loop.loaded();
                 peers = peers();
                 parts.peers().accept(peers.peers());
-                look();
+                loop.request();
             }
             case NodesChanged changed -> {
-                nodesChanged = false;
-                if (complete && updatePeers()) {
-                    look();
+                peersState = PeersState.CURRENT;
+                if (loop.isLoaded() && updatePeers()) {
+                    loop.request();
                 }
             }
             case KernelChanged changed -> {
-                if (!timers.isTimerActive("look")) {
-                    timers.startSingleTimer("look", new Look(), BURST);
+                // A failed run may have changed the kernel too, which must not shorten the back-off.
+                if (!loop.isTimerSet()) {
+                    loop.wakeUpAfter(BURST);
                 }
             }
-            case Look look -> look();
+            case Look look -> loop.request();
             case Looked looked -> looked(looked);
         }
     }
@@ -166,8 +170,11 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                 ? null
                 : PeerClaim.of(change.object().asNode());
         PeerClaim former = node == null ? nodes.remove(name) : nodes.put(name, node);
-        if (complete && !Objects.equals(node, former) && !nodesChanged) {
-            nodesChanged = true;
+        if (!loop.isLoaded() || Objects.equals(node, former)) {
+            return;
+        }
+        if (peersState == PeersState.CURRENT) {
+            peersState = PeersState.UPDATE_QUEUED;
             getContext().getSelf().tell(new NodesChanged());
         }
     }
@@ -179,7 +186,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         } else if (!name.equals(ServiceCidrs.DEFAULT)) {
             serviceCidrs.put(name, change.object().tree());
         }
-        look();
+        loop.request();
     }
 
     /** The further ranges of cluster IPs that need a route. One of a single address has none for Services. */
@@ -234,14 +241,6 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     }
 
     private void look() {
-        if (!complete) {
-            return;
-        }
-        if (busy) {
-            again = true;
-            return;
-        }
-        busy = true;
         List<NodeFamily> now = parts.families().get();
         if (!now.equals(families)) {
             families = now;
@@ -249,8 +248,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         }
         Vtep vtep = vtep();
         ForwardingTable desired = desired();
-        getContext()
-                .pipeToSelf(CompletableFuture.supplyAsync(() -> compare(vtep, desired), parts.blocking()), Looked::new);
+        loop.run(CompletableFuture.supplyAsync(() -> compare(vtep, desired), parts.blocking()), Looked::new);
     }
 
     private ForwardingTable desired() {
@@ -280,7 +278,6 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     }
 
     private void looked(Looked looked) {
-        busy = false;
         OverlayPlan taken = looked.taken();
         if (taken == null) {
             getContext()
@@ -288,9 +285,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                     .warn(
                             "cannot update the overlay network, retrying: {}",
                             Failures.text(Objects.requireNonNull(looked.failure())));
-            timers.startSingleTimer("look", new Look(), BackOff.HOST.after(++failures));
+            loop.failed();
         } else if (taken.isEmpty()) {
-            failures = 0;
+            loop.succeeded();
         } else {
             getContext()
                     .getLog()
@@ -300,10 +297,8 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                             taken.links(),
                             taken.entries(),
                             taken.routes());
-        }
-        if (again) {
-            again = false;
-            look();
+            // Only a run that finds nothing left to change resets the back-off.
+            loop.finished();
         }
     }
 }

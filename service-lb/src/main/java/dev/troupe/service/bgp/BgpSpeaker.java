@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -56,12 +57,11 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final DaemonDriver driver;
     private final BalancedServices services = new BalancedServices();
     private SpeakerPlan plan = SpeakerPlan.NONE;
     private Map<String, SessionState> states = Map.of();
-    private boolean complete;
-    private boolean busy;
     private boolean changed;
     private boolean writing;
     private int ticksSinceWrite = TICKS_BETWEEN_WRITES;
@@ -117,6 +117,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Tick(), this::look);
         this.driver = new DaemonDriver(parts.daemon(), parts.packets());
         List<FeedFilter> filters = new ArrayList<>();
         BalancedServices.RESOURCES.forEach(resource -> filters.add(FeedFilter.of(resource)));
@@ -134,18 +135,22 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                                 change.object().key().resource())
                         || services.changed(change);
                 if (changed) {
-                    look();
+                    loop.request();
                 }
             }
             case Complete _ -> {
-                complete = true;
+                loop.loaded();
                 changed = true;
-                look();
+                loop.request();
             }
             case Tick _ -> {
                 changed |= parts.withdrawn().getAsBoolean();
                 ticksSinceWrite = Math.min(ticksSinceWrite + 1, TICKS_BETWEEN_WRITES);
-                look();
+                if (changed) {
+                    loop.request();
+                } else {
+                    loop.poll();
+                }
             }
             case Looked looked -> looked(looked);
             case Written written -> {
@@ -158,9 +163,6 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
     }
 
     private void look() {
-        if (!complete || busy) {
-            return;
-        }
         if (changed) {
             changed = false;
             plan = plan();
@@ -169,13 +171,11 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         if (!plan.sessions().isEmpty()) {
             parts.lease().relyOn();
         }
-        busy = true;
         SpeakerPlan wanted = plan;
-        getContext()
-                .pipeToSelf(
-                        CompletableFuture.supplyAsync(
-                                () -> driver.follow(wanted, parts.lease().valid()), parts.blocking()),
-                        Looked::new);
+        loop.run(
+                CompletableFuture.supplyAsync(
+                        () -> driver.follow(wanted, parts.lease().valid()), parts.blocking()),
+                Looked::new);
     }
 
     private SpeakerPlan plan() {
@@ -192,7 +192,6 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
     }
 
     private void looked(Looked looked) {
-        busy = false;
         if (looked.states() != null) {
             tell(looked.states());
         } else if (looked.failure() != null) {
@@ -204,9 +203,8 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         } else if (!timers.isTimerActive(Tick.class)) {
             timers.startTimerWithFixedDelay(Tick.class, new Tick(), parts.interval());
         }
-        if (changed) {
-            look();
-        }
+        // After a failure, the next tick tries again.
+        loop.finished();
     }
 
     private void tell(Map<String, SessionState> now) {

@@ -5,6 +5,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
@@ -55,6 +56,10 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             task -> Thread.ofPlatform().daemon().name("troupe-ping").start(task);
 
     private final Parts parts;
+
+    /** Every beat polls it, which also covers a failed run and the changes during a run. */
+    private final WorkLoop<Command> loop;
+
     private final ClaimedAddresses claims;
     private final Set<String> probing = new HashSet<>();
     private final AddressUpdater addresses;
@@ -71,8 +76,6 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private boolean adopted;
     private final Map<String, Set<String>> eligible = new HashMap<>();
     private Set<String> older = Set.of();
-    private boolean complete;
-    private boolean busy;
     private CompletionStage<Boolean> underWay = CompletableFuture.completedFuture(true);
     private Set<String> mine = Set.of();
     private boolean changed;
@@ -144,6 +147,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private LoadBalancerAnnouncer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
+        this.loop = new WorkLoop<>(context, timers, new Beat(), this::look);
         this.claims = new ClaimedAddresses(parts.node());
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
@@ -165,11 +169,11 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             case Found found -> adopt(found);
             case Changed news -> changed(news.change());
             case Complete all -> {
-                complete = true;
+                loop.loaded();
                 changed = true;
             }
             case Looked looked -> {
-                busy = false;
+                loop.finished();
                 if (looked.failure() == null) {
                     holds = Boolean.TRUE.equals(looked.holds());
                 } else {
@@ -208,12 +212,12 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         if (parts.lease().valid()) {
             lastLease = now;
         }
-        look(); // first, so that the claim tells of a release at once
+        loop.poll(); // first, so that the claim tells of a release at once
         if (!leaving) {
             parts.beats().send(claims.claim(priority()));
             parts.beats().send(false);
         }
-        if (complete && ownNode != null) {
+        if (loop.isLoaded() && ownNode != null) {
             parts.report().update(ownNode, services::isInPool);
         }
     }
@@ -229,13 +233,13 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         if (nodeNames.get(address) instanceof String node && !node.equals(parts.node())) {
             neighbours.claimed(node);
             if (claims.heard(node, claim, System.nanoTime())) {
-                look();
+                loop.poll();
             }
         }
     }
 
     private void adopt(Found found) {
-        busy = false;
+        loop.finished();
         if (found.kept() instanceof Set<String> kept) {
             adopted = true;
             claims.take(kept, System.nanoTime());
@@ -263,7 +267,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             FAILURES.warn("probe", probed.address(), failure);
         } else if (probed.free()) {
             claims.take(Set.of(probed.address()), System.nanoTime());
-            look();
+            loop.poll();
         }
     }
 
@@ -275,7 +279,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         if (leaves) {
             neighbours.gone(node);
-            look();
+            loop.poll();
         } else {
             neighbours.here(node, System.nanoTime());
         }
@@ -312,12 +316,11 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private void look() {
         long now = System.nanoTime();
         // Just after the start, the other nodes have not been heard yet.
-        if (!complete || busy || leaving || now - begun < SILENCE.toNanos()) {
+        if (leaving || now - begun < SILENCE.toNanos()) {
             return;
         }
         if (!adopted) {
-            busy = true;
-            getContext().pipeToSelf(CompletableFuture.supplyAsync(parts.link()::kept, parts.blocking()), Found::new);
+            loop.run(CompletableFuture.supplyAsync(parts.link()::kept, parts.blocking()), Found::new);
             return;
         }
         Set<String> before = present;
@@ -344,10 +347,9 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         boolean anew = announceAll || decision.contested();
         announceAll = false;
-        busy = true;
         underWay =
                 CompletableFuture.supplyAsync(() -> addresses.update(desired, decision.held(), anew), parts.blocking());
-        getContext().pipeToSelf(underWay, Looked::new);
+        loop.run(underWay, Looked::new);
     }
 
     /** Finds the nodes that can serve each address, and this node's addresses by the rule of older versions. */

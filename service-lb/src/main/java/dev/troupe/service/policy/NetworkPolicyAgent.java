@@ -4,6 +4,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -40,7 +41,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             List.of(Resources.NETWORK_POLICIES, Resources.NAMESPACES, Resources.PODS);
 
     private final Parts parts;
-    private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final PolicyPlan plan;
 
     /** Up to which revision a pod is known: a pod that was read directly may be newer than the pending changes. */
@@ -50,9 +51,6 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     private final Map<String, List<String>> admitted = new HashMap<>();
 
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
-    private boolean complete;
-    private boolean busy;
-    private int failures;
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -99,7 +97,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     private NetworkPolicyAgent(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Apply(), this::apply);
         this.plan = new PolicyPlan(parts.bridge(), parts.dnsAddress());
         parts.gate().attend(context.getSelf());
         // Until everything is known, the table stays as the last process left it.
@@ -111,17 +109,17 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         switch (command) {
             case Changed changed -> {
                 changed(changed.change());
-                apply();
+                loop.request();
             }
             case Complete all -> {
-                complete = true;
-                apply();
+                loop.loaded();
+                loop.request();
             }
             case Admit admit -> {
                 admit(admit);
-                apply();
+                loop.request();
             }
-            case Apply apply -> apply();
+            case Apply apply -> loop.request();
             case Applied applied -> applied(applied);
         }
     }
@@ -194,7 +192,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
                 .filter(found -> found.header().uid().equals(admit.uid()))
                 .or(() -> findByUid(admit))
                 .orElse(null);
-        if (pod == null && complete) {
+        if (pod == null && loop.isLoaded()) {
             // It was deleted meanwhile, and will not start.
             admit.done().complete(null);
             return;
@@ -215,9 +213,6 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     }
 
     private void apply() {
-        if (busy || !complete) {
-            return;
-        }
         List<CompletableFuture<Void>> included = waiting;
         waiting = new ArrayList<>();
         String script = plan.table().take();
@@ -225,11 +220,9 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             included.forEach(done -> done.complete(null));
             return;
         }
-        busy = true;
-        getContext()
-                .pipeToSelf(
-                        CompletableFuture.runAsync(() -> run(script), parts.blocking()),
-                        (done, failure) -> new Applied(included, failure));
+        loop.run(
+                CompletableFuture.runAsync(() -> run(script), parts.blocking()),
+                (done, failure) -> new Applied(included, failure));
     }
 
     private void run(String script) {
@@ -241,17 +234,15 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     }
 
     private void applied(Applied applied) {
-        busy = false;
         Throwable failure = applied.failure();
         if (failure == null) {
-            failures = 0;
             applied.admitted().forEach(done -> done.complete(null));
-            apply();
+            loop.succeeded();
             return;
         }
         getContext().getLog().warn("cannot apply network policies, retrying: {}", Failures.text(failure));
         plan.table().lost();
         waiting.addAll(applied.admitted());
-        timers.startSingleTimer("apply", new Apply(), BackOff.HOST.after(++failures));
+        loop.backOff();
     }
 }

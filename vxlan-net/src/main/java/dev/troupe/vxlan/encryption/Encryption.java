@@ -8,6 +8,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
@@ -59,12 +60,11 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final SortedMap<String, Member> members = new TreeMap<>();
     private final ReportPace pace = new ReportPace();
     private @Nullable NodeView self;
     private boolean complete;
-    private boolean busy;
-    private boolean again;
     private int clearLooks;
 
     /** Messages of this actor. */
@@ -112,6 +112,9 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Look(), this::look);
+        // Until all Nodes are known, the keeper works with those that it has stored.
+        loop.loaded();
         ActorRef<Command> own = context.getSelf();
         parts.keeper().whenEnded(() -> own.tell(new Look()));
         follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
@@ -131,7 +134,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
                 complete = true;
                 lookTwice();
             }
-            case Look _ -> look();
+            case Look _ -> loop.request();
             case Looked looked -> looked(looked);
         }
     }
@@ -156,19 +159,14 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     }
 
     private void lookTwice() {
-        look();
-        timers.startSingleTimer("settled", new Look(), SETTLING);
+        loop.request();
+        loop.wakeUpAfter(SETTLING);
     }
 
     private void look() {
-        if (busy) {
-            again = true;
-            return;
-        }
-        busy = true;
         List<Member> all = complete ? List.copyOf(members.values()) : null;
         String retired = retiredKey();
-        getContext().pipeToSelf(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Looked::new);
+        loop.run(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Looked::new);
     }
 
     private TunnelKeeper.Outcome keep(@Nullable List<Member> all, String retired) {
@@ -183,15 +181,17 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     }
 
     private void looked(Looked looked) {
-        busy = false;
         TunnelKeeper.Outcome outcome = looked.outcome();
         if (outcome == null) {
             Throwable failure = Objects.requireNonNull(looked.failure());
             FAILURES.warn("update", "the tunnel to other nodes", failure);
             report(TunnelReport.failed(Failures.text(failure)));
-            // Not at once: a wireguard-go that cannot start would be started in a loop.
-            if (again) {
-                timers.startSingleTimer("settled", new Look(), SETTLING);
+            if (loop.state() == WorkLoop.State.RUNNING_AND_REQUESTED) {
+                // Not at once: a wireguard-go that cannot start would be started in a loop.
+                loop.retryAfter(SETTLING);
+            } else {
+                // The next poll tries again.
+                loop.finished();
             }
         } else {
             boolean said = publish(outcome.key());
@@ -199,11 +199,8 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
             if (said && outcome.report().equals(TunnelReport.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
                 timers.cancel("poll");
             }
-            if (again) {
-                look();
-            }
+            loop.succeeded();
         }
-        again = false;
     }
 
     /** Returns whether the Node has this key already, and with it the node's site. */

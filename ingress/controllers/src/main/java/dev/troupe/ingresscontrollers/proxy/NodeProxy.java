@@ -8,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.WorkLoop;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.ingresscontrollers.proxy.plan.RouteBudget;
 import dev.troupe.protocol.controller.EventRecorder;
@@ -38,9 +39,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -63,6 +67,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final WorkLoop<Command> loop;
     private final ResourceKey node;
     private final RouteInputs inputs;
     private final PodPorts podPorts;
@@ -76,11 +81,26 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
     private Set<PeerMachine> unreachable = Set.of();
     private List<String> nodeAddresses = List.of();
     private List<String> externalAddresses = List.of();
-    private boolean synced;
-    private boolean followsNamed;
-    private boolean stale = true;
-    private boolean serving;
-    private boolean reporting;
+    private InputState inputState = InputState.STALE;
+    private Subscription subscription = Subscription.ROUTES;
+    private PortReport portReport = PortReport.IDLE;
+
+    private enum InputState {
+        CURRENT,
+        /** Something has changed since the last run read its inputs. */
+        STALE
+    }
+
+    private enum Subscription {
+        /** A cluster without routes does not pay for changes of Secrets and ConfigMaps. */
+        ROUTES,
+        ROUTES_AND_NAMED_OBJECTS
+    }
+
+    private enum PortReport {
+        IDLE,
+        WRITING
+    }
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -93,7 +113,10 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
 
     private record Update() implements Command {}
 
+    /** @param askAgain the time until the next check, or null if no proxy runs and none is needed */
     private record Served(ProxyStatus status, @Nullable Duration askAgain) implements Command {}
+
+    private record Failed(Throwable failure) implements Command {}
 
     private record Reported(@Nullable Throwable failure) implements Command {}
 
@@ -135,6 +158,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new WorkLoop<>(context, timers, new Update(), this::update);
         this.node = ResourceKey.clusterScoped(Resources.NODES, parts.node());
         this.inputs = new RouteInputs(parts.feed(), parts.budget());
         this.podPorts = new PodPorts(parts.settings());
@@ -153,23 +177,32 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
     @Override
     protected void on(Command command) {
         switch (command) {
-            case Changed(Change change) -> stale |= matters(change);
+            case Changed(Change change) -> {
+                if (matters(change)) {
+                    inputState = InputState.STALE;
+                }
+            }
             case Unreachable(Set<PeerMachine> machines) -> {
                 unreachable = machines;
-                stale = true;
+                inputState = InputState.STALE;
             }
-            case Synced _ -> synced = true;
-            case Update _ -> update();
+            case Synced _ -> loop.loaded();
+            case Update _ -> loop.poll();
             case Served served -> served(served);
+            case Failed(Throwable failure) -> {
+                FAILURES.warn("update the proxy of", node, failure);
+                loop.retryAfter(CHECK);
+            }
             case Reported reported -> {
-                reporting = false;
+                portReport = PortReport.IDLE;
                 if (reported.failure() instanceof Throwable failure) {
                     FAILURES.warn("report the open ports of", node, failure);
                 }
                 timers.startSingleTimer("reported", new Update(), reported.failure() == null ? WHILE_STARTING : CHECK);
             }
         }
-        if (synced && stale && !serving && !timers.isTimerActive("burst")) {
+        // This also follows the end of a run, and so picks up the changes that came during it.
+        if (inputState == InputState.STALE && loop.canStart() && !timers.isTimerActive("burst")) {
             timers.startSingleTimer("burst", new Update(), BURST);
         }
     }
@@ -217,29 +250,26 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
     }
 
     private void update() {
-        if (!synced || serving) {
-            return;
-        }
-        if (stale && parts.settings().enabled()) {
+        if (inputState == InputState.STALE && parts.settings().enabled()) {
             Optional<Map<ResourceKey, StoredObject>> collected = inputs.collect();
             if (collected.isEmpty()) {
                 return;
             }
             objects = collected.get();
         }
-        // A cluster without routes does not pay for changes of Secrets and ConfigMaps. After subscribing, all is read
-        // once more.
-        stale = !followsNamed && !objects.isEmpty();
-        if (stale) {
-            followsNamed = true;
+        inputState = InputState.CURRENT;
+        if (subscription == Subscription.ROUTES && !objects.isEmpty()) {
+            subscription = Subscription.ROUTES_AND_NAMED_OBJECTS;
+            // A named object may have changed before the subscription began, so all is read once more.
+            inputState = InputState.STALE;
             inputs.filters().forEach(filters::add);
             followOnly(List.copyOf(filters));
         }
         Map<ResourceKey, StoredObject> wanted = objects;
         ProxyFacts facts = facts();
-        ActorRef<Command> self = getContext().getSelf();
-        serving = true;
-        Thread.startVirtualThread(() -> self.tell(serve(wanted, facts)));
+        loop.run(
+                CompletableFuture.supplyAsync(() -> serve(wanted, facts), Thread::startVirtualThread),
+                (outcome, failure) -> outcome != null ? outcome : new Failed(Objects.requireNonNull(failure)));
     }
 
     private ProxyFacts facts() {
@@ -264,16 +294,15 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
             ProxyStatus status = parts.host().serve(wanted, facts);
             Duration next = status.settled() ? CHECK : WHILE_STARTING;
             return new Served(status, wanted.isEmpty() && !parts.host().isActive() ? null : next);
-        } catch (IOException | RuntimeException e) {
-            FAILURES.warn("update the proxy of", node, e);
-            return new Served(ProxyStatus.UNKNOWN, CHECK);
+        } catch (IOException e) {
+            throw new CompletionException(e);
         }
     }
 
     private void served(Served served) {
-        serving = false;
+        loop.succeeded();
         if (served.askAgain() instanceof Duration delay) {
-            timers.startSingleTimer("check", new Update(), delay);
+            loop.wakeUpAfter(delay);
         }
         if (served.status().settled()) {
             problems.report(served.status(), podPorts.all());
@@ -304,8 +333,8 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
                         annotations.put(name, ports.isEmpty() ? null : ports);
                     }
                 });
-        if (!reporting && !annotations.isEmpty()) {
-            reporting = true;
+        if (portReport == PortReport.IDLE && !annotations.isEmpty()) {
+            portReport = PortReport.WRITING;
             WriteOptions options =
                     WriteOptions.internal("node-agent", parts.clock().instant());
             WriteRequest write =
