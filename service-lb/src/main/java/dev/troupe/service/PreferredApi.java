@@ -10,9 +10,13 @@ import dev.troupe.protocol.object.StoredObject;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides which API server this node's connections to the Service {@code kubernetes} prefer: that of the control node that has the
@@ -33,19 +37,28 @@ public final class PreferredApi {
     /** The Service, as {@link ServiceProxy} names it. */
     static final String SERVICE = "default/kubernetes";
 
+    private static final Logger LOG = LoggerFactory.getLogger(PreferredApi.class);
+
     /** The nodes of a large cluster probe less often, so that the API server gets about so many probes a second at most. */
     private static final int PROBES_A_SECOND = 64;
 
     private final ChangeFeed feed;
     private final Reachability reachability;
     private final Predicate<InetSocketAddress> accepts;
-    private Consumer<Optional<IpAddress>> listener = _ -> {};
+    private Listener listener = (_, written) -> written.complete(null);
+    private CompletableFuture<Void> lastWrite = CompletableFuture.completedFuture(null);
     private Optional<IpAddress> preferred = Optional.empty();
     private boolean withdrawn;
 
     // Only for the caller of check.
     private @Nullable InetSocketAddress probed;
     private int checksUntilProbe;
+
+    /** Writes the preferred address into the packet rules. */
+    interface Listener {
+        /** The listener completes {@code written} when the write has ended or cannot begin. It logs a failure itself. */
+        void prefer(Optional<IpAddress> address, CompletableFuture<Void> written);
+    }
 
     /**
      * @param reachability knows the other nodes
@@ -58,15 +71,29 @@ public final class PreferredApi {
     }
 
     /** Tells the preferred address to one listener, at once and after each change. It replaces the one before. */
-    synchronized void follow(Consumer<Optional<IpAddress>> next) {
+    synchronized void follow(Listener next) {
         listener = next;
-        next.accept(preferred);
+        tellListener();
     }
 
-    /** Ends the preference for good. A node calls this when it stops, because nobody probes for its rules afterwards. */
-    public synchronized void withdraw() {
+    /**
+     * Ends the preference for good. A node calls this when it stops, because nobody probes for its rules afterwards.
+     *
+     * @param limit the longest time to wait for the packet rules
+     * @return a stage that completes when the rules are written, when that has failed, or at the limit. It never fails
+     */
+    public synchronized CompletionStage<Void> withdraw(Duration limit) {
         publish(Optional.empty());
         withdrawn = true;
+        return lastWrite
+                .copy()
+                .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(_ -> {
+                    LOG.warn(
+                            "the packet rules may still prefer one API server: they were not written within {} ms",
+                            limit.toMillis());
+                    return null;
+                });
     }
 
     /** Reads which node is active, and probes its API server if that is due. Blocks; one caller at a time. */
@@ -104,7 +131,12 @@ public final class PreferredApi {
     private synchronized void publish(Optional<IpAddress> address) {
         if (!withdrawn && !address.equals(preferred)) {
             preferred = address;
-            listener.accept(address);
+            tellListener();
         }
+    }
+
+    private synchronized void tellListener() {
+        lastWrite = new CompletableFuture<>();
+        listener.prefer(preferred, lastWrite);
     }
 }

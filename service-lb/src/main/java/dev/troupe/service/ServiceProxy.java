@@ -80,7 +80,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
 
     private record OtherNodes(List<PeerMachine> machines) implements Command {}
 
-    private record ApiPreferred(Optional<IpAddress> address) implements Command {}
+    private record ApiPreferred(Optional<IpAddress> address, CompletableFuture<Void> written) implements Command {}
 
     private record Families(Set<IpFamily> families) implements Command {}
 
@@ -131,7 +131,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
         parts.reachability().followMachines(others -> self.tell(new OtherNodes(others)));
-        parts.preferredApi().follow(address -> self.tell(new ApiPreferred(address)));
+        parts.preferredApi().follow((address, written) -> self.tell(new ApiPreferred(address, written)));
         parts.packets().followFamilies(now -> self.tell(new Families(now)));
         place = new Place(parts.node(), "", List.of(), List.of());
         List<FeedFilter> watched = List.of(
@@ -160,10 +160,11 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 loop.request();
             }
             case OtherNodes(List<PeerMachine> others) -> use(others);
-            case ApiPreferred(Optional<IpAddress> address) -> {
+            case ApiPreferred(Optional<IpAddress> address, CompletableFuture<Void> written) -> {
                 preferredApi = address;
                 marked.add(PreferredApi.SERVICE);
                 loop.request();
+                loop.afterRequestedRuns(() -> written.complete(null));
             }
             case Families(Set<IpFamily> now) -> {
                 families = now;

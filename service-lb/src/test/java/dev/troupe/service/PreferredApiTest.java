@@ -14,6 +14,7 @@ import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.port.ServiceListener;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -21,8 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
@@ -35,9 +38,14 @@ class PreferredApiTest {
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     private final List<String> scripts = new CopyOnWriteArrayList<>();
     private final List<InetSocketAddress> probes = new CopyOnWriteArrayList<>();
+    private final AtomicInteger writes = new AtomicInteger();
     private final ServiceHealthServer health = new ServiceHealthServer("127.0.0.1", new TakenPorts());
     private final Reachability reachability = new Reachability(() -> true, cluster::catchUp, _ -> true);
     private final PreferredApi preferredApi = new PreferredApi(cluster, reachability, this::apiAccepts);
+
+    /** Writes of rules wait for this stage, and fail with it. */
+    private volatile CompletableFuture<Void> kernel = CompletableFuture.completedFuture(null);
+
     private boolean apiIsOpen = true;
     private ActorSystem<ServiceProxy.Command> proxy;
 
@@ -45,7 +53,7 @@ class PreferredApiTest {
     void begin() {
         NodePacketRules packets = new NodePacketRules();
         packets.add(new NftablesProxier(
-                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()), scripts::add, flow -> {}, () -> {}));
+                new MasqueradeConfig(IpNetwork.parse("10.244.1.0/24"), List.of()), this::write, flow -> {}, () -> {}));
         proxy = ActorSystem.create(
                 ServiceProxy.create(new ServiceProxy.Parts(
                         "here",
@@ -63,8 +71,15 @@ class PreferredApiTest {
 
     @AfterEach
     void end() {
+        kernel.complete(null);
         proxy.terminate();
         health.close();
+    }
+
+    private void write(String script) {
+        writes.incrementAndGet();
+        kernel.join();
+        scripts.add(script);
     }
 
     private boolean apiAccepts(InetSocketAddress server) {
@@ -152,10 +167,47 @@ class PreferredApiTest {
         activate("node-2");
         awaitApiServers("192.0.2.2");
 
-        preferredApi.withdraw();
+        preferredApi.withdraw(TIMEOUT);
         activate("node-3");
 
         awaitApiServers("192.0.2.1", "192.0.2.2", "192.0.2.3");
+    }
+
+    /** Withdraws a preference, and returns when the write of the rules has begun and waits for {@link #kernel}. */
+    private CompletableFuture<Void> beginWithdrawal(Duration limit) {
+        createApi(2);
+        activate("node-2");
+        awaitApiServers("192.0.2.2");
+        kernel = new CompletableFuture<>();
+        int before = writes.get();
+        CompletableFuture<Void> withdrawal = preferredApi.withdraw(limit).toCompletableFuture();
+        await().atMost(TIMEOUT).until(() -> writes.get() > before);
+        return withdrawal;
+    }
+
+    @Test
+    void aWithdrawalEndsWhenTheRulesAreWritten() {
+        CompletableFuture<Void> withdrawal = beginWithdrawal(Duration.ofHours(1));
+        CompletableFuture<String> lastScript = withdrawal.thenApply(_ -> scripts.getLast());
+        assertThat(withdrawal).isNotDone();
+
+        kernel.complete(null);
+
+        assertThat(lastScript).succeedsWithin(TIMEOUT).asString().contains("192.0.2.1 . 6443", "192.0.2.3 . 6443");
+    }
+
+    @Test
+    void aWriteThatFailsDoesNotHoldUpAWithdrawal() {
+        CompletableFuture<Void> withdrawal = beginWithdrawal(Duration.ofHours(1));
+
+        kernel.completeExceptionally(new IOException("nft has failed"));
+
+        assertThat(withdrawal).succeedsWithin(TIMEOUT);
+    }
+
+    @Test
+    void aWriteThatHangsHoldsUpAWithdrawalOnlyUntilItsLimit() {
+        assertThat(beginWithdrawal(Duration.ofMillis(10))).succeedsWithin(TIMEOUT);
     }
 
     @Test

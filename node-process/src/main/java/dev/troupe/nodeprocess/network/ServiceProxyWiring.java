@@ -34,11 +34,11 @@ import dev.troupe.vxlan.NodeFamily;
 import dev.troupe.vxlan.OverlaySettings;
 import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Props;
@@ -54,6 +54,9 @@ public final class ServiceProxyWiring {
 
     private static final String MACHINE_PORTS = "troupe.services.machine-ports";
     private static final int HIGHEST_PORT = 65_535;
+
+    /** How long a node that stops waits for its rules. This is far below the time limit of the phase of the shutdown. */
+    private static final Duration WITHDRAWAL_LIMIT = Duration.ofSeconds(5);
 
     /** Whether Services are forwarded. The other rules do not depend on it. */
     private final boolean enabled;
@@ -157,10 +160,10 @@ public final class ServiceProxyWiring {
         PreferredApi preferredApi = new PreferredApi(context.feed(), context.reachability(), EndpointProbe::accepts);
         Recurring.start(context, PreferredApi.INTERVAL, "choose the API server for the pods of", preferredApi::check);
         CoordinatedShutdown.get(context.system())
-                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "preferred-api", () -> {
-                    preferredApi.withdraw();
-                    return CompletableFuture.completedFuture(Done.done());
-                });
+                .addTask(
+                        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+                        "preferred-api",
+                        () -> preferredApi.withdraw(WITHDRAWAL_LIMIT).thenApply(_ -> Done.done()));
         ServiceProxy.Parts parts = new ServiceProxy.Parts(
                 context.node().name(),
                 packets,
