@@ -21,10 +21,6 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
-      <artifactId>proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.troupe</groupId>
       <artifactId>pki</artifactId>
     </dependency>
     <dependency>
@@ -35,6 +31,11 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed${scala.suffix}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>proxy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>service-lb</artifactId>
     </dependency>
     <dependency>

@@ -3,12 +3,12 @@ package dev.troupe.service.loadbalancer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.feed.Change;
+import dev.troupe.protocol.network.Gateways;
+import dev.troupe.protocol.network.ProxyNode;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.proxy.gateway.plan.ProxyNode;
-import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import dev.troupe.service.plan.MachineAccess;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ final class NodeAddressPool {
         int number = Integer.parseInt(parts[0]);
         boolean tcp = parts[1].equals("tcp");
         String is = "port " + port + " of the nodes is ";
-        if (machines.keeps(parts[1], number) || BGP_PORTS.contains(port) || (tcp && ProxyPorts.includes(number))) {
+        if (machines.keeps(parts[1], number) || BGP_PORTS.contains(port) || (tcp && Gateways.isProxyPort(number))) {
             return Optional.of(is + "reserved for SSH or Troupe");
         }
         if (holders.get(port) instanceof String holder) {

@@ -9,7 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.proxy.gateway.plan.GatewayService;
+import dev.troupe.protocol.network.ProxySlices;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -177,7 +177,7 @@ public final class ServiceSpecs {
 
     /** Whether the endpoints of a slice are the nodes' proxies, and not pods. */
     public static boolean leadsToProxies(JsonNode slice) {
-        String manager = ObjectMetaView.of(slice).labels().get(GatewayService.MANAGER_LABEL);
-        return GatewayService.MANAGER.equals(manager) || INGRESSES.equals(manager);
+        String manager = ObjectMetaView.of(slice).labels().get(ProxySlices.MANAGER_LABEL);
+        return ProxySlices.GATEWAY_MANAGER.equals(manager) || INGRESSES.equals(manager);
     }
 }

@@ -12,11 +12,11 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.BgpPeers;
+import dev.troupe.protocol.network.ProxySlices;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.node.ShutdownNotice;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.proxy.gateway.plan.GatewayService;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.service.bgp.plan.BirdConfig;
 import dev.troupe.service.bgp.plan.SessionState;
@@ -90,7 +90,7 @@ class BgpSpeakerTest {
     @Test
     void announcesItsProxyWhileTheNodeIsNotReady() {
         assertThat(routesAfter(BgpCluster.slice(4), slice -> {
-                    slice.withObject("/metadata/labels").put(GatewayService.MANAGER_LABEL, GatewayService.MANAGER);
+                    slice.withObject("/metadata/labels").put(ProxySlices.MANAGER_LABEL, ProxySlices.GATEWAY_MANAGER);
                     slice.withObject("/endpoints/0/conditions").put("ready", false);
                 }))
                 .containsExactly(V4, V6);

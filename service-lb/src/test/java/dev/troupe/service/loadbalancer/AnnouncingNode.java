@@ -5,9 +5,9 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.protocol.network.ProxyNode;
+import dev.troupe.protocol.network.ProxySlices;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.proxy.gateway.plan.GatewayService;
-import dev.troupe.proxy.gateway.plan.ProxyNode;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.MulticastHeartbeats;
@@ -48,10 +48,10 @@ final class AnnouncingNode {
                "clusterIPs": ["10.96.0.7", "fd96::7"], "ports": [{"name": "http", "protocol": "TCP", "port": 80}]},
              "status": {"loadBalancer": {"ingress": [{"ip": "10.0.0.200"}, {"ip": "fd00::200"}]}}}
             """));
-        List<ObjectNode> slices = GatewayService.slices(
+        List<ObjectNode> slices = ProxySlices.of(
                 service,
                 ServiceSpecs.INGRESSES,
-                new GatewayService.SlicePort("http", "http", 80, "http=80"),
+                new ProxySlices.SlicePort("http", "http", 80, "http=80"),
                 List.of(node(cluster, 1), node(cluster, 2)));
         slices.forEach(cluster::put);
         for (IpFamily family : IpFamily.values()) {

@@ -12,9 +12,10 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.protocol.network.ProxyNode;
+import dev.troupe.protocol.network.ProxySlices;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.proxy.gateway.plan.GatewayService;
-import dev.troupe.proxy.gateway.plan.ProxyNode;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +33,7 @@ public final class IngressService {
     static final FeedFilter SLICES = FeedFilter.of(Resources.ENDPOINT_SLICES)
             .inNamespace(KEY.namespace())
             .matching(slice ->
-                    ServiceSpecs.INGRESSES.equals(slice.header().labels().get(GatewayService.MANAGER_LABEL)));
+                    ServiceSpecs.INGRESSES.equals(slice.header().labels().get(ProxySlices.MANAGER_LABEL)));
 
     private static final Pattern OPEN_PORT = Pattern.compile("(https?)=([1-9]\\d{0,4})");
     private static final int MAX_PORT = 65_535;
@@ -108,10 +109,10 @@ public final class IngressService {
                 .distinct()
                 .map(OPEN_PORT::matcher)
                 .filter(Matcher::matches)
-                .map(open -> new GatewayService.SlicePort(
+                .map(open -> new ProxySlices.SlicePort(
                         open.group().replace('=', '-'), open.group(1), Integer.parseInt(open.group(2)), open.group()))
                 .filter(port -> port.target() <= MAX_PORT)
-                .flatMap(port -> GatewayService.slices(service, ServiceSpecs.INGRESSES, port, nodes.values()).stream())
+                .flatMap(port -> ProxySlices.of(service, ServiceSpecs.INGRESSES, port, nodes.values()).stream())
                 .toList();
     }
 }

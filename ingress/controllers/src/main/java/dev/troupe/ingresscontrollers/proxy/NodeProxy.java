@@ -19,6 +19,7 @@ import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.network.PeerMachine;
+import dev.troupe.protocol.network.ProxyNode;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
@@ -27,8 +28,6 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.proxy.control.ProxyFacts;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.proxy.engine.IngressSettings;
-import dev.troupe.proxy.gateway.plan.ProxyNode;
-import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import dev.troupe.service.Reachability;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.plan.ServiceCidr;
@@ -326,7 +325,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
                         status.ingressPorts(),
                         IngressClasses.CONFIGURED_PORTS,
                         configuredPorts(),
-                        ProxyPorts.OPEN,
+                        Gateways.OPEN_PORTS,
                         status.gatewayPorts())
                 .forEach((name, ports) -> {
                     if (!ports.equals(self.metadata().annotation(name))) {

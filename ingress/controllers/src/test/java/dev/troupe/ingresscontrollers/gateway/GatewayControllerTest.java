@@ -7,7 +7,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.Gateways;
-import dev.troupe.proxy.gateway.plan.ProxyPorts;
 import dev.troupe.testkit.ActorTime;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +43,7 @@ final class GatewayControllerTest {
         cluster.objects.edit(
                 GatewayCluster.NODE,
                 node -> node.withObject("/metadata/annotations")
-                        .put(ProxyPorts.OPEN, "1:0," + port + ':' + Integer.toHexString(user.hashCode())));
+                        .put(Gateways.OPEN_PORTS, "1:0," + port + ':' + Integer.toHexString(user.hashCode())));
     }
 
     @Test

@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.troupe.httpproxy.EventLoops;
 import dev.troupe.ingresscontrollers.gateway.GatewayRequests.Answer;
-import dev.troupe.proxy.gateway.plan.ProxyPorts;
+import dev.troupe.protocol.network.Gateways;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -276,7 +276,7 @@ final class GatewayProxyTest {
         cluster.objects.remove(GatewayCluster.key("Gateway", "shop/mixed"));
         eventually(() -> assertThat(socket.isClosed()).isTrue());
         eventually(() -> assertThat(
-                        cluster.objects.existing(GatewayCluster.NODE).metadata().annotation(ProxyPorts.OPEN))
+                        cluster.objects.existing(GatewayCluster.NODE).metadata().annotation(Gateways.OPEN_PORTS))
                 .doesNotContain("" + port));
         done(sockets.close());
     }

@@ -42,7 +42,20 @@ public final class Gateways {
     public static final ResourceKey PORTS =
             new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-gateway-ports");
 
+    /** The annotation of a Node with a claim for each port on which it serves a Gateway, separated by commas. */
+    public static final String OPEN_PORTS = "troupe.dev/gateway-ports";
+
+    /** The nodes' ports for Gateways begin here, below the usual node ports and the kernel's ephemeral ports. */
+    public static final int FIRST_PROXY_PORT = 28_000;
+
+    public static final int PROXY_PORT_COUNT = 2000;
+
     private Gateways() {}
+
+    /** Returns whether this TCP port of the nodes is reserved for Gateways. */
+    public static boolean isProxyPort(int port) {
+        return port >= FIRST_PROXY_PORT && port < FIRST_PROXY_PORT + PROXY_PORT_COUNT;
+    }
 
     /** Finds the ReferenceGrants of a namespace. */
     @FunctionalInterface

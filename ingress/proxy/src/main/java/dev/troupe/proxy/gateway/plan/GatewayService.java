@@ -10,12 +10,12 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.Gateways;
-import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.protocol.network.ProxyNode;
+import dev.troupe.protocol.network.ProxySlices;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,11 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The Service that gives a Gateway its addresses, and the EndpointSlices that lead from it to the nodes' proxies. */
 public final class GatewayService {
-    /** The label of both; its value is {@link #MANAGER}. */
-    public static final String MANAGER_LABEL = "endpointslice.kubernetes.io/managed-by";
-
-    public static final String MANAGER = "gateway.troupe.dev";
-
     private static final String NAME_LABEL = Gateways.GROUP + "/gateway-name";
     /** The keys of labels and annotations that came from the Gateway, so that they can go with it. */
     private static final String COPIED = "troupe.dev/gateway-metadata";
@@ -49,7 +44,7 @@ public final class GatewayService {
 
     /** Whether it is the Service of a Gateway, or one of its slices. */
     public static boolean isManaged(StoredObject object) {
-        return MANAGER.equals(object.header().labels().get(MANAGER_LABEL));
+        return ProxySlices.GATEWAY_MANAGER.equals(object.header().labels().get(ProxySlices.MANAGER_LABEL));
     }
 
     public static boolean isOwner(StoredObject owner, StoredObject object) {
@@ -62,7 +57,7 @@ public final class GatewayService {
         StoredObject owner = gateway.object();
         ObjectNode service = present != null
                 ? present.tree()
-                : owned("v1", "Service", key(owner.key()).name(), owner);
+                : ProxySlices.ownedObject("v1", "Service", key(owner.key()).name(), owner);
         metadata(service, owner);
         ObjectNode spec = Json.child(service, "spec").put("type", "LoadBalancer");
         if (present == null) {
@@ -111,7 +106,7 @@ public final class GatewayService {
             }
         }
         Json.child(metadata, "annotations").put(COPIED, copied.stream().sorted().collect(Collectors.joining(",")));
-        ObjectNode labels = Json.child(metadata, "labels").put(MANAGER_LABEL, MANAGER);
+        ObjectNode labels = Json.child(metadata, "labels").put(ProxySlices.MANAGER_LABEL, ProxySlices.GATEWAY_MANAGER);
         if (gateway.key().name().length() <= LONGEST_NAME) {
             labels.put(NAME_LABEL, gateway.key().name());
         }
@@ -128,83 +123,10 @@ public final class GatewayService {
         gateway.ports().forEach((number, listeners) -> {
             int target = ports.of(gateway, listeners.getFirst());
             String claim = ports.claim(gateway, listeners.getFirst());
-            slices.addAll(
-                    slices(service, MANAGER, new SlicePort(number.toString(), portName(number), target, claim), nodes));
+            ProxySlices.SlicePort port = new ProxySlices.SlicePort(number.toString(), portName(number), target, claim);
+            slices.addAll(ProxySlices.of(service, ProxySlices.GATEWAY_MANAGER, port, nodes));
         });
         return slices;
-    }
-
-    /**
-     * A port of the proxies.
-     *
-     * @param id is part of the slices' names
-     * @param name that of the Service's port
-     * @param claim how a node says that it listens there
-     */
-    public record SlicePort(String id, String name, int target, String claim) {}
-
-    /** The slices of one port, one for each family. */
-    public static List<ObjectNode> slices(
-            StoredObject service, String manager, SlicePort port, Collection<ProxyNode> nodes) {
-        List<ObjectNode> slices = new ArrayList<>();
-        for (IpFamily family : IpFamily.values()) {
-            ArrayNode endpoints = endpoints(nodes, family, port.claim());
-            if (!endpoints.isEmpty()) {
-                String name = service.key().name()
-                        + '.'
-                        + port.id()
-                        + '.'
-                        + family.apiName().toLowerCase(Locale.ROOT);
-                ObjectNode slice = owned("discovery.k8s.io/v1", "EndpointSlice", name, service);
-                Json.child(Json.child(slice, "metadata"), "labels")
-                        .put(MANAGER_LABEL, manager)
-                        .put(ServiceEndpoints.SERVICE_LABEL, service.key().name());
-                slice.put("addressType", family.apiName()).set("endpoints", endpoints);
-                slice.putArray("ports")
-                        .addObject()
-                        .put("name", port.name())
-                        .put("protocol", "TCP")
-                        .put("port", port.target());
-                slices.add(slice);
-            }
-        }
-        return slices;
-    }
-
-    private static ArrayNode endpoints(Collection<ProxyNode> nodes, IpFamily family, String claim) {
-        ArrayNode endpoints = Json.array();
-        for (ProxyNode node : nodes) {
-            // A slice takes no more.
-            if (node.claims().contains(claim)
-                    && endpoints.size() < 1000
-                    && node.addresses().get(family) instanceof String address) {
-                ObjectNode endpoint = endpoints.addObject().put("nodeName", node.name());
-                endpoint.putArray("addresses").add(address);
-                ObjectNode conditions = endpoint.putObject("conditions").put("ready", node.ready());
-                if (!node.ready()) {
-                    // The proxy outlives a restart. Other nodes avoid such an endpoint, but its own node still uses it.
-                    conditions.put("serving", true).put("terminating", true);
-                }
-                // Pods use their own node's proxy, which sees their addresses.
-                endpoint.putObject("hints").putArray("forNodes").addObject().put("name", node.name());
-            }
-        }
-        return endpoints;
-    }
-
-    private static ObjectNode owned(String apiVersion, String kind, String name, StoredObject owner) {
-        ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", kind);
-        object.putObject("metadata")
-                .put("namespace", owner.key().namespace())
-                .put("name", name)
-                .putArray("ownerReferences")
-                .addObject()
-                .put("apiVersion", owner.apiVersion())
-                .put("kind", owner.kind())
-                .put("name", owner.key().name())
-                .put("uid", owner.header().uid())
-                .put("controller", true);
-        return object;
     }
 
     /** The addresses that a load balancer has given the Service: IP addresses or hostnames. */

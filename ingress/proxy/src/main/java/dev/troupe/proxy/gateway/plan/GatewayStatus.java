@@ -7,6 +7,7 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.network.Gateways;
+import dev.troupe.protocol.network.ProxyNode;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ public final class GatewayStatus {
                     Verdict.PROGRAMMED,
                     "Pending",
                     "No port is free: the Gateways of a namespace may have " + ProxyPorts.OF_NAMESPACE
-                            + ", those of the cluster " + ProxyPorts.COUNT);
+                            + ", those of the cluster " + Gateways.PROXY_PORT_COUNT);
         }
         return nodes.stream().anyMatch(node -> node.serves(claim))
                 ? Verdict.yes(Verdict.PROGRAMMED, "Nodes serve it on their port " + port)

@@ -18,20 +18,8 @@ import java.util.stream.Stream;
  * @param numbers by the Gateway's uid, its port and its protocol
  */
 public record ProxyPorts(Map<String, Integer> numbers) {
-    /** The annotation of a Node with a {@link #claim} for each port on which it serves a Gateway, separated by commas. */
-    public static final String OPEN = "troupe.dev/gateway-ports";
-
-    /** Below the usual node ports and the kernel's ephemeral ports. */
-    static final int FIRST = 28_000;
-
-    static final int COUNT = 2000;
-
     /** Quotas do not count Gateways, and one namespace must not take the ports of all. */
     static final int OF_NAMESPACE = 500;
-
-    public static boolean includes(int port) {
-        return port >= FIRST && port < FIRST + COUNT;
-    }
 
     /** Reads them from their ConfigMap. */
     public static ProxyPorts read(GatewayInputs inputs) {
@@ -87,8 +75,9 @@ public record ProxyPorts(Map<String, Integer> numbers) {
             long held = keys.stream().filter(numbers::containsKey).count();
             for (String key : keys) {
                 Integer number = numbers.get(key);
-                for (int i = 0; number == null && held < OF_NAMESPACE && i < COUNT; i++) {
-                    int candidate = FIRST + Math.floorMod((long) key.hashCode() + i, COUNT);
+                for (int i = 0; number == null && held < OF_NAMESPACE && i < Gateways.PROXY_PORT_COUNT; i++) {
+                    int candidate = Gateways.FIRST_PROXY_PORT
+                            + Math.floorMod((long) key.hashCode() + i, Gateways.PROXY_PORT_COUNT);
                     if (used.add(candidate)) {
                         number = candidate;
                         held++;

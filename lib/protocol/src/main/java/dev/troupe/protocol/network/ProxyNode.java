@@ -1,4 +1,4 @@
-package dev.troupe.proxy.gateway.plan;
+package dev.troupe.protocol.network;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
@@ -12,9 +12,9 @@ import java.util.TreeMap;
 /**
  * A node, as far as the Services of proxies are concerned.
  *
- * @param addresses at most one of each family
- * @param externalAddresses the same for clients outside
- * @param claims see {@link ProxyPorts#OPEN}, or the annotation for Ingresses
+ * @param addresses the internal addresses of the node, at most one of each family
+ * @param externalAddresses the addresses for clients outside the cluster, at most one of each family
+ * @param claims the entries of {@link Gateways#OPEN_PORTS} or of {@link IngressClasses#OPEN_PORTS}
  */
 public record ProxyNode(
         String name,
@@ -23,11 +23,12 @@ public record ProxyNode(
         Set<String> claims,
         boolean ready) {
 
+    /** Reads a Node with its open ports for Gateways. */
     public static ProxyNode of(StoredObject node) {
-        return of(node, ProxyPorts.OPEN);
+        return of(node, Gateways.OPEN_PORTS);
     }
 
-    /** @param annotation lists the open ports */
+    /** Reads a Node with the open ports that this annotation lists. */
     public static ProxyNode of(StoredObject node, String annotation) {
         String open = node.metadata().annotation(annotation);
         return new ProxyNode(
@@ -46,7 +47,8 @@ public record ProxyNode(
         return addresses;
     }
 
-    boolean serves(String claim) {
+    /** Returns whether the node is ready and has opened this port. */
+    public boolean serves(String claim) {
         return ready && claims.contains(claim);
     }
 }
