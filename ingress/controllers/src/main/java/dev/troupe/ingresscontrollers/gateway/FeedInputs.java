@@ -1,7 +1,6 @@
 package dev.troupe.ingresscontrollers.gateway;
 
 import dev.troupe.api.ResourceKey;
-import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -44,15 +43,6 @@ final class FeedInputs implements GatewayInputs {
     /** The objects of a resource that a plan has asked for. */
     FeedFilter named(String resource) {
         return FeedFilter.of(resource).matching(object -> named.contains(object.key()));
-    }
-
-    /** Whether a change of an object of Gateway API can change a plan; one of the status alone cannot. */
-    static boolean changesSpec(Change change) {
-        StoredObject before = change.previous();
-        return change.type() != Change.Type.MODIFIED
-                || before == null
-                || !before.header().uid().equals(change.object().header().uid())
-                || !before.view().path("spec").equals(change.object().view().path("spec"));
     }
 
     @Override
