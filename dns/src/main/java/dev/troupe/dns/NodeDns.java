@@ -31,7 +31,7 @@ public final class NodeDns {
     private static final Duration LAST_ANSWERS = Duration.ofMillis(500);
 
     private static final Duration HAND_OVER = Duration.ofSeconds(4);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final DnsSettings settings;
     private final ClusterDns dns;
@@ -129,7 +129,7 @@ public final class NodeDns {
                         "the stand-in for DNS has not started within {} s: queries wait for it", HAND_OVER.toSeconds());
                 break;
             }
-            LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return Done.getInstance();
     }

@@ -21,7 +21,7 @@ final class OtherServers implements Supplier<List<Resolver>> {
     private static final Logger LOG = LoggerFactory.getLogger(OtherServers.class);
     private static final int PORT = 53;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final long LOOK_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
     static {
         // dnsjava's hook would end forwarding at SIGTERM, while this server is still asked.
@@ -35,8 +35,8 @@ final class OtherServers implements Supplier<List<Resolver>> {
     private final LongSupplier nanoClock;
     private List<String> addresses = List.of();
     private List<Resolver> servers = List.of();
-    private long lookedNanos;
-    private boolean looked;
+    private long refreshedNanos;
+    private boolean refreshed;
 
     /**
      * @param own the address of the cluster's DNS, which is skipped
@@ -66,10 +66,10 @@ final class OtherServers implements Supplier<List<Resolver>> {
     @Override
     public synchronized List<Resolver> get() {
         long now = nanoClock.getAsLong();
-        if (!looked || now - lookedNanos > LOOK_NANOS) {
-            lookedNanos = now;
-            look();
-            looked = true;
+        if (!refreshed || now - refreshedNanos > REFRESH_NANOS) {
+            refreshedNanos = now;
+            refresh();
+            refreshed = true;
         }
         return servers;
     }
@@ -85,14 +85,14 @@ final class OtherServers implements Supplier<List<Resolver>> {
         return upstream.isEmpty() ? List.of(server) : upstream;
     }
 
-    private void look() {
+    private void refresh() {
         ResolvConf found = ofTheMachine ? ResolvConf.read(resolvConf) : ResolvConf.readForOthers(resolvConf);
         List<String> told = found.servers().stream()
                 .flatMap(server -> pastResolved(server).stream())
                 .distinct()
                 .filter(server -> IpAddress.read(server).filter(own::equals).isEmpty())
                 .toList();
-        if (looked && told.equals(addresses)) {
+        if (refreshed && told.equals(addresses)) {
             return;
         }
         addresses = told;

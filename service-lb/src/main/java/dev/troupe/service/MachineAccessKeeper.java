@@ -24,7 +24,7 @@ public final class MachineAccessKeeper {
     private final MachineAccess configured;
     private final NodePacketRules packets;
 
-    /** @param configured the ports, and the addresses that are known without a look at the machine and the cluster */
+    /** @param configured the ports, and the addresses that are known without asking the machine or the cluster */
     public MachineAccessKeeper(MachineAccess configured, NodePacketRules packets) {
         this.configured = configured;
         this.packets = packets;

@@ -82,9 +82,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
 
     private record KernelChanged() implements Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
-    private record Looked(
+    private record Reconciled(
             @Nullable OverlayPlan taken, @Nullable Throwable failure) implements Command {}
 
     /**
@@ -125,9 +125,9 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private Overlay(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.loop = new WorkLoop<>(context, timers, new Look(), this::look);
+        this.loop = new WorkLoop<>(context, timers, new Reconcile(), this::reconcile);
         this.families = parts.families().get();
-        timers.startTimerWithFixedDelay("net", new KernelChanged(), POLL_INTERVAL);
+        timers.startTimerWithFixedDelay("poll", new KernelChanged(), POLL_INTERVAL);
         follow(parts.feed(), List.of(Resources.NODES, Resources.SERVICE_CIDRS), Changed::new, new Complete());
     }
 
@@ -159,8 +159,8 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
                     loop.wakeUpAfter(BURST);
                 }
             }
-            case Look look -> loop.request();
-            case Looked looked -> looked(looked);
+            case Reconcile _ -> loop.request();
+            case Reconciled reconciled -> reconciled(reconciled);
         }
     }
 
@@ -240,7 +240,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         return found;
     }
 
-    private void look() {
+    private void reconcile() {
         List<NodeFamily> now = parts.families().get();
         if (!now.equals(families)) {
             families = now;
@@ -248,7 +248,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         }
         Vtep vtep = vtep();
         ForwardingTable desired = desired();
-        loop.run(CompletableFuture.supplyAsync(() -> compare(vtep, desired), parts.blocking()), Looked::new);
+        loop.run(CompletableFuture.supplyAsync(() -> compare(vtep, desired), parts.blocking()), Reconciled::new);
     }
 
     private ForwardingTable desired() {
@@ -277,14 +277,14 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
         }
     }
 
-    private void looked(Looked looked) {
-        OverlayPlan taken = looked.taken();
+    private void reconciled(Reconciled reconciled) {
+        OverlayPlan taken = reconciled.taken();
         if (taken == null) {
             getContext()
                     .getLog()
                     .warn(
                             "cannot update the overlay network, retrying: {}",
-                            Failures.text(Objects.requireNonNull(looked.failure())));
+                            Failures.text(Objects.requireNonNull(reconciled.failure())));
             loop.failed();
         } else if (taken.isEmpty()) {
             loop.succeeded();

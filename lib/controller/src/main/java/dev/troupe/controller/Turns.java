@@ -12,7 +12,7 @@ import java.util.Set;
 public final class Turns {
     private static final int AT_ONCE = 16;
 
-    private final int most;
+    private final int limit;
     private final Set<Object> holders = new HashSet<>();
     private final LinkedHashMap<Object, Runnable> waiting = new LinkedHashMap<>();
 
@@ -20,13 +20,13 @@ public final class Turns {
         this(AT_ONCE);
     }
 
-    Turns(int most) {
-        this.most = most;
+    Turns(int limit) {
+        this.limit = limit;
     }
 
     /** Whether it has its turn. If not, {@code wake} runs when it has, on any thread. */
     synchronized boolean enter(Object who, Runnable wake) {
-        if (holders.size() < most) {
+        if (holders.size() < limit) {
             holders.add(who);
         }
         if (!holders.contains(who)) {

@@ -33,15 +33,15 @@ public final class Http2WritabilityWatchdog {
                 Http2ConnectionHandler handler = (Http2ConnectionHandler) http2.handler();
                 // All connections are checked at the same moments: waking the event loop costs more than a check.
                 long first = INTERVAL_NANOS - Math.floorMod(System.nanoTime(), INTERVAL_NANOS);
-                ScheduledFuture<?> looks = channel.eventLoop()
-                        .scheduleAtFixedRate(() -> look(handler), first, INTERVAL_NANOS, TimeUnit.NANOSECONDS);
-                channel.closeFuture().addListener(closed -> looks.cancel(false));
+                ScheduledFuture<?> checks = channel.eventLoop()
+                        .scheduleAtFixedRate(() -> check(handler), first, INTERVAL_NANOS, TimeUnit.NANOSECONDS);
+                channel.closeFuture().addListener(closed -> checks.cancel(false));
             }
         }
     }
 
     /** Notifies every stream whose writability has changed since its last notification. */
-    static void look(Http2ConnectionHandler handler) {
+    static void check(Http2ConnectionHandler handler) {
         try {
             // Setting the same window again changes nothing, and is the only way to request this check.
             Http2RemoteFlowController controller = handler.encoder().flowController();

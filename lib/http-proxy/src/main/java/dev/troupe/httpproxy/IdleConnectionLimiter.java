@@ -36,14 +36,14 @@ public final class IdleConnectionLimiter {
 
     /** The maximum number of connections, shared by several event loops. */
     public static final class ConnectionLimit {
-        private final int most;
+        private final int max;
         private final AtomicInteger open = new AtomicInteger();
 
-        public ConnectionLimit(int most) {
-            if (most < 1) {
-                throw new IllegalArgumentException("the maximum of connections must be positive: " + most);
+        public ConnectionLimit(int max) {
+            if (max < 1) {
+                throw new IllegalArgumentException("the maximum of connections must be positive: " + max);
             }
-            this.most = most;
+            this.max = max;
         }
 
         /** The current number of connections. */
@@ -68,7 +68,7 @@ public final class IdleConnectionLimiter {
     public void opened(HttpConnection connection) {
         idle.put(connection, nanoTime.getAsLong());
         VertxInternals.channel(connection).closeFuture().addListener(closed -> forget(connection));
-        if (room.open.incrementAndGet() > room.most) {
+        if (room.open.incrementAndGet() > room.max) {
             idle.pollFirstEntry().getKey().close();
         }
     }

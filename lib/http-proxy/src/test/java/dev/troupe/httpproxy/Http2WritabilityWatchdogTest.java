@@ -41,9 +41,9 @@ class Http2WritabilityWatchdogTest {
         assertThat(controller.isWritable(stream)).isTrue();
         assertThat(told).as("nobody has told it").isEmpty();
 
-        Http2WritabilityWatchdog.look(http2);
+        Http2WritabilityWatchdog.check(http2);
         assertThat(told).containsExactly(3);
-        Http2WritabilityWatchdog.look(http2);
+        Http2WritabilityWatchdog.check(http2);
         assertThat(told).as("once is enough").containsExactly(3);
         channel.finishAndReleaseAll();
     }

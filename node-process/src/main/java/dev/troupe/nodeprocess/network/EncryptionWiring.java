@@ -169,7 +169,7 @@ public final class EncryptionWiring {
                     started,
                     TunnelPortReport.INTERVAL,
                     "report the WireGuard port of",
-                    () -> report.look(
+                    () -> report.update(
                             started.feed(), started.objects(), started.clock().instant()));
         }
     }

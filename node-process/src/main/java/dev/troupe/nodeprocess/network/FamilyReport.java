@@ -43,14 +43,14 @@ final class FamilyReport {
             boolean needed = network.families().size() > 1
                     || !addresses.has(network.families().getFirst());
             if (needed && !started.getAndSet(true)) {
-                Recurring.start(context, INTERVAL, "report the address families of", this::look);
+                Recurring.start(context, INTERVAL, "report the address families of", this::check);
             }
         });
     }
 
-    private void look() {
-        families.look();
-        addresses.look(families.current());
+    private void check() {
+        families.refresh();
+        addresses.detectMissing(families.current());
         context.feed().find(key).map(StoredObject::asNode).ifPresent(node -> {
             condition(node, families.trouble(), context.clock().instant())
                     .ifPresent(patch -> write("status", WriteRequest.PatchType.STRATEGIC, patch));

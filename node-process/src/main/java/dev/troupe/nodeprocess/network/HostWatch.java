@@ -9,7 +9,7 @@ import dev.troupe.vxlan.encryption.plan.TunnelEnd;
 import java.time.Duration;
 import java.util.List;
 
-/** Looks for what other programs of the host take from the pod network: settings of the kernel, and its port. */
+/** Checks whether other programs of the host have changed the kernel's settings for the pod network, or taken its port. */
 final class HostWatch {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final String SETTINGS = "keep the kernel's settings of";

@@ -50,7 +50,7 @@ public final class NodeFamilies {
                 subnet, network.pods().primary(), network.services().primary());
         host.prepare(primary);
         this.current = List.of(primary);
-        cluster.listen(_ -> look());
+        cluster.listen(_ -> refresh());
     }
 
     /** What all nodes share. */
@@ -87,7 +87,7 @@ public final class NodeFamilies {
     }
 
     /** Begins to use the second family if it can. Blocks. */
-    synchronized void look() {
+    synchronized void refresh() {
         ClusterNetwork network = cluster.current();
         if (network.families().size() == current.size()) {
             return;

@@ -135,11 +135,11 @@ public record OverlayWiring(
     /** The agent's settings, with this network's values for the Node object. */
     Config enrol(Config agent) {
         // A further pod would find no address.
-        long mostPods = families.subnets().networks().stream()
+        long maxPods = families.subnets().networks().stream()
                 .mapToLong(PodNetwork::podAddresses)
                 .reduce(agent.getInt("max-pods"), Math::min);
-        addresses.look(families.current());
-        Config withSubnet = agent.withValue("max-pods", ConfigValueFactory.fromAnyRef(mostPods))
+        addresses.detectMissing(families.current());
+        Config withSubnet = agent.withValue("max-pods", ConfigValueFactory.fromAnyRef(maxPods))
                 .withValue("addresses", ConfigValueFactory.fromIterable(addresses.get()))
                 .withValue(
                         "pod-cidr",

@@ -38,8 +38,8 @@ final class OwnAddresses implements Supplier<List<String>> {
                 .anyMatch(address -> IpFamily.of(address) == family);
     }
 
-    /** Looks for those that are missing; a router may give the machine one long after its start. Blocks. */
-    synchronized void look(List<NodeFamily> families) {
+    /** Detects the addresses that are missing; a router may give the machine one long after its start. Blocks. */
+    synchronized void detectMissing(List<NodeFamily> families) {
         for (NodeFamily family : families) {
             if (!has(family.family())) {
                 detect.apply(family.family()).ifPresent(found -> {

@@ -32,7 +32,7 @@ final class TunnelPortReport {
     }
 
     /** Writes the annotation if it differs. Blocks. */
-    void look(ChangeFeed feed, ObjectClient objects, Instant now) {
+    void update(ChangeFeed feed, ObjectClient objects, Instant now) {
         String support = port.holder()
                 .filter(_ -> !hasTunnel.getAsBoolean())
                 .map(holder -> EncryptionKeys.portTaken(number, holder))

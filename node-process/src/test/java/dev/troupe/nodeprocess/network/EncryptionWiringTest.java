@@ -73,20 +73,20 @@ class EncryptionWiringTest {
                 .asNode();
         TunnelPortReport report;
         try (DatagramSocket vpn = new DatagramSocket(0)) {
-            new TunnelPortReport("a", vpn.getLocalPort(), () -> true).look(cluster, cluster, Instant.now());
+            new TunnelPortReport("a", vpn.getLocalPort(), () -> true).update(cluster, cluster, Instant.now());
             assertThat(node.get().metadata().annotation(EncryptionKeys.SUPPORT))
                     .as("its own tunnel")
                     .isEqualTo("true");
 
             report = new TunnelPortReport("a", vpn.getLocalPort(), () -> false);
-            report.look(cluster, cluster, Instant.now());
+            report.update(cluster, cluster, Instant.now());
             assertThatThrownBy(() -> NetworkChange.check(
                             Optional.empty(), List.of(node.get()), clear.with(ClusterNetwork.Encryption.WIREGUARD)))
                     .hasMessageContaining("a (UDP port " + vpn.getLocalPort() + " is in use by java (pid ");
         }
         // A process that another test is starting can hold the socket for a moment.
         await().untilAsserted(() -> {
-            report.look(cluster, cluster, Instant.now());
+            report.update(cluster, cluster, Instant.now());
             assertThat(node.get().metadata().annotation(EncryptionKeys.SUPPORT)).isEqualTo("true");
         });
     }

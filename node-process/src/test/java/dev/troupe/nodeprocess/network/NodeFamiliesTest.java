@@ -35,14 +35,14 @@ class NodeFamiliesTest {
                 new OwnAddresses(List.of("192.0.2.1"), _ -> Optional.of(IpAddress.parse("2001:db8::1")));
         List<String> started = new ArrayList<>();
         families.forEach(family -> started.add(family.subnet() + " " + family.services()));
-        addresses.look(families.current());
+        addresses.detectMissing(families.current());
         assertThat(families.trouble()).isEqualTo("pods of this node get no IPv6 address: switched off");
         assertThat(addresses.get()).containsExactly("192.0.2.1");
 
         lacks.set(false);
-        families.look();
-        families.look();
-        addresses.look(families.current());
+        families.refresh();
+        families.refresh();
+        addresses.detectMissing(families.current());
 
         assertThat(started).containsExactly("10.17.2.0/24 10.96.0.0/12", "fd17:0:0:2::/64 fd96::/108");
         assertThat(families.trouble()).isEmpty();

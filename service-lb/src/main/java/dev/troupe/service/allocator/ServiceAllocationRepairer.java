@@ -177,7 +177,7 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         }
         portsDue.remove(service);
         List<String> kept = portsOf(service);
-        // A released port may be that of a Service of the same name that is being created. The second look restores it.
+        // A released port may be that of a Service of the same name that is being created. The second pass restores it.
         return ports.restore(service, kept)
                 .thenCompose(restored -> ports.release(service, port -> !kept.contains(port)))
                 .thenApply(released -> released ? ReconcileResult.again(REPLACEMENT) : ReconcileResult.NOTHING);

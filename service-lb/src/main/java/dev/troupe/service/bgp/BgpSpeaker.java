@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * conditions of its Node. It changes nothing before it knows all objects, so a restart of the JVM withdraws no route.
  */
 public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
-    /** The usual pause between two looks at the sessions. */
+    /** The usual pause between two polls of the sessions. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(BgpSpeaker.class);
@@ -75,7 +75,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
 
     private record Complete() implements Command {}
 
-    private record Looked(
+    private record Reconciled(
             @Nullable Map<String, SessionState> states,
             @Nullable Throwable failure) implements Command {}
 
@@ -117,7 +117,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Tick(), this::look);
+        this.loop = new WorkLoop<>(context, timers, new Tick(), this::reconcile);
         this.driver = new DaemonDriver(parts.daemon(), parts.packets());
         List<FeedFilter> filters = new ArrayList<>();
         BalancedServices.RESOURCES.forEach(resource -> filters.add(FeedFilter.of(resource)));
@@ -152,7 +152,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                     loop.poll();
                 }
             }
-            case Looked looked -> looked(looked);
+            case Reconciled reconciled -> reconciled(reconciled);
             case Written written -> {
                 writing = false;
                 if (written.failure() != null) {
@@ -162,7 +162,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         }
     }
 
-    private void look() {
+    private void reconcile() {
         if (changed) {
             changed = false;
             plan = plan();
@@ -175,7 +175,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         loop.run(
                 CompletableFuture.supplyAsync(
                         () -> driver.follow(wanted, parts.lease().valid()), parts.blocking()),
-                Looked::new);
+                Reconciled::new);
     }
 
     private SpeakerPlan plan() {
@@ -191,14 +191,14 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                 .orElse(SpeakerPlan.NONE);
     }
 
-    private void looked(Looked looked) {
-        if (looked.states() != null) {
-            tell(looked.states());
-        } else if (looked.failure() != null) {
-            FAILURES.warn("control", "BIRD", looked.failure());
+    private void reconciled(Reconciled reconciled) {
+        if (reconciled.states() != null) {
+            tell(reconciled.states());
+        } else if (reconciled.failure() != null) {
+            FAILURES.warn("control", "BIRD", reconciled.failure());
         }
         boolean reported = report();
-        if (reported && states.isEmpty() && looked.failure() == null) {
+        if (reported && states.isEmpty() && reconciled.failure() == null) {
             timers.cancelAll(); // no peer selects this node
         } else if (!timers.isTimerActive(Tick.class)) {
             timers.startTimerWithFixedDelay(Tick.class, new Tick(), parts.interval());

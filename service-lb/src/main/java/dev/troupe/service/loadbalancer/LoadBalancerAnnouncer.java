@@ -104,7 +104,8 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
 
     private record Complete() implements Command {}
 
-    private record Looked(@Nullable Boolean holds, @Nullable Throwable failure) implements Command {}
+    private record Reconciled(
+            @Nullable Boolean holds, @Nullable Throwable failure) implements Command {}
 
     /**
      * The node is about to stop.
@@ -147,7 +148,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private LoadBalancerAnnouncer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.loop = new WorkLoop<>(context, timers, new Beat(), this::look);
+        this.loop = new WorkLoop<>(context, timers, new Beat(), this::reconcile);
         this.claims = new ClaimedAddresses(parts.node());
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(
@@ -172,16 +173,16 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
                 loop.loaded();
                 changed = true;
             }
-            case Looked looked -> {
+            case Reconciled reconciled -> {
                 loop.finished();
-                if (looked.failure() == null) {
-                    holds = Boolean.TRUE.equals(looked.holds());
+                if (reconciled.failure() == null) {
+                    holds = Boolean.TRUE.equals(reconciled.holds());
                 } else {
                     getContext()
                             .getLog()
                             .warn(
                                     "cannot update load balancer addresses, retrying: {}",
-                                    Failures.text(looked.failure()));
+                                    Failures.text(reconciled.failure()));
                 }
             }
             case Leave leave -> {
@@ -313,7 +314,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
     }
 
-    private void look() {
+    private void reconcile() {
         long now = System.nanoTime();
         // Just after the start, the other nodes have not been heard yet.
         if (leaving || now - begun < SILENCE.toNanos()) {
@@ -349,7 +350,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         announceAll = false;
         underWay =
                 CompletableFuture.supplyAsync(() -> addresses.update(desired, decision.held(), anew), parts.blocking());
-        loop.run(underWay, Looked::new);
+        loop.run(underWay, Reconciled::new);
     }
 
     /** Finds the nodes that can serve each address, and this node's addresses by the rule of older versions. */

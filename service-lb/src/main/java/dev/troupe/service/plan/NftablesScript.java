@@ -134,7 +134,7 @@ public final class NftablesScript {
         return nft.fill(note + "$ip saddr . $ip daddr @%1$s", HAIRPINS, policy.podSubnet());
     }
 
-    /** An IPv6 subnet has too many addresses to list, so there the rule adds the pair of each sender before it looks. */
+    /** An IPv6 subnet has too many addresses to list, so there the rule adds the pair of each sender before it tests the pair. */
     private static boolean listsHairpins(MasqueradeConfig policy) {
         return policy.family() == IpFamily.V4;
     }

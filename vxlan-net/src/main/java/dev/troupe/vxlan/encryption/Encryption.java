@@ -55,7 +55,9 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     /** After a change, handshakes are under way, and pods may still be starting with the former MTU. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
-    private static final int LOOKS_AFTER_THE_END = 12;
+    /** Once encryption is off, polling ends after this many runs. */
+    private static final int MAX_RUNS_WHILE_OFF = 12;
+
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Encryption.class), "encryption");
 
     private final Parts parts;
@@ -65,7 +67,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     private final ReportPace pace = new ReportPace();
     private @Nullable NodeView self;
     private boolean complete;
-    private int clearLooks;
+    private int runsWhileOff;
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -77,9 +79,9 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private record Complete() implements Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
-    private record Looked(
+    private record Reconciled(
             TunnelKeeper.@Nullable Outcome outcome,
             @Nullable Throwable failure) implements Command {}
 
@@ -112,11 +114,11 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Look(), this::look);
+        this.loop = new WorkLoop<>(context, timers, new Reconcile(), this::reconcile);
         // Until all Nodes are known, the keeper works with those that it has stored.
         loop.loaded();
         ActorRef<Command> own = context.getSelf();
-        parts.keeper().whenEnded(() -> own.tell(new Look()));
+        parts.keeper().whenEnded(() -> own.tell(new Reconcile()));
         follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
         own.tell(new Changed());
     }
@@ -125,17 +127,17 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     protected void on(Command command) {
         switch (command) {
             case Changed _ -> {
-                clearLooks = 0;
-                timers.startTimerWithFixedDelay("poll", new Look(), POLL_INTERVAL);
-                lookTwice();
+                runsWhileOff = 0;
+                timers.startTimerWithFixedDelay("poll", new Reconcile(), POLL_INTERVAL);
+                reconcileTwice();
             }
             case NodeChanged changed -> changed(changed.change());
             case Complete _ -> {
                 complete = true;
-                lookTwice();
+                reconcileTwice();
             }
-            case Look _ -> loop.request();
-            case Looked looked -> looked(looked);
+            case Reconcile _ -> loop.request();
+            case Reconciled reconciled -> reconciled(reconciled);
         }
     }
 
@@ -150,7 +152,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
             self = node;
         }
         if (complete && !(Objects.equals(member, former) && retired.equals(retiredKey()))) {
-            lookTwice();
+            reconcileTwice();
         }
     }
 
@@ -158,15 +160,15 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         return self == null ? "" : self.metadata().annotation(EncryptionKeys.RETIRED_KEY);
     }
 
-    private void lookTwice() {
+    private void reconcileTwice() {
         loop.request();
         loop.wakeUpAfter(SETTLING);
     }
 
-    private void look() {
+    private void reconcile() {
         List<Member> all = complete ? List.copyOf(members.values()) : null;
         String retired = retiredKey();
-        loop.run(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Looked::new);
+        loop.run(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Reconciled::new);
     }
 
     private TunnelKeeper.Outcome keep(@Nullable List<Member> all, String retired) {
@@ -180,10 +182,10 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         }
     }
 
-    private void looked(Looked looked) {
-        TunnelKeeper.Outcome outcome = looked.outcome();
+    private void reconciled(Reconciled reconciled) {
+        TunnelKeeper.Outcome outcome = reconciled.outcome();
         if (outcome == null) {
-            Throwable failure = Objects.requireNonNull(looked.failure());
+            Throwable failure = Objects.requireNonNull(reconciled.failure());
             FAILURES.warn("update", "the tunnel to other nodes", failure);
             report(TunnelReport.failed(Failures.text(failure)));
             if (loop.state() == WorkLoop.State.RUNNING_AND_REQUESTED) {
@@ -196,7 +198,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         } else {
             boolean said = publish(outcome.key());
             said &= report(outcome.report());
-            if (said && outcome.report().equals(TunnelReport.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
+            if (said && outcome.report().equals(TunnelReport.OFF) && ++runsWhileOff >= MAX_RUNS_WHILE_OFF) {
                 timers.cancel("poll");
             }
             loop.succeeded();
@@ -242,7 +244,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         return patch.isEmpty();
     }
 
-    /** The next look repeats a write that has failed. */
+    /** The next run repeats a write that has failed. */
     private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, parts.node());
         WriteOptions options =

@@ -88,7 +88,7 @@ class ITEncryption {
     }
 
     /** All nodes learn of the same Node objects. */
-    private void lookAll() throws IOException {
+    private void reconcileAll() throws IOException {
         List<Member> members = members();
         for (TestNode node : nodes) {
             node.encrypt(members, "");
@@ -108,7 +108,7 @@ class ITEncryption {
         startCapture();
         first.restart().guard(first.tunnel(1370), members());
         assertThat(sends(first.podNamespace, second.namespace, second.address))
-                .as("before the first look")
+                .as("before the first run")
                 .isFalse();
         assertThat(first.encrypt(members(), "").message()).endsWith("it cannot reach node-2 (it has no key yet)");
         assertThat(sends(first.podNamespace, second.podNamespace, second.pod)).isFalse();
@@ -119,8 +119,8 @@ class ITEncryption {
                 .isFalse();
 
         startCapture();
-        lookAll();
-        lookAll();
+        reconcileAll();
+        reconcileAll();
         awaitTalk(first.podNamespace, second.podNamespace, second.pod);
         assertThat(TestNode.sh(first.podNamespace, "ip link show eth0")).contains("mtu 1370");
         assertThat(TestNode.sh(first.namespace, "cat /sys/class/net/troupe.vxlan/gro_flush_timeout"))
@@ -193,8 +193,8 @@ class ITEncryption {
         nodes.forEach(node -> node.overlay(nodes));
         try (Conversation pods = Conversation.open(first.podNamespace, second.podNamespace, second.pod, PORT + 1);
                 Conversation hosts = Conversation.open(first.namespace, second.namespace, second.address, PORT + 1)) {
-            lookAll();
-            lookAll();
+            reconcileAll();
+            reconcileAll();
             // As the overlay's actor does.
             nodes.forEach(node -> TestNode.sh(node.namespace, "ip link set troupe.vxlan mtu 1350"));
             startCapture();
@@ -219,8 +219,8 @@ class ITEncryption {
         startCapture();
         try (var _ =
                 Conversation.in(second.namespace, () -> DatagramChannel.open().bind(new InetSocketAddress(51_820)))) {
-            lookAll();
-            lookAll();
+            reconcileAll();
+            reconcileAll();
             awaitTalk(first.podNamespace, second.podNamespace, second.pod);
         }
         TestNode.sh(second.namespace, "echo 1 > /proc/sys/net/ipv4/conf/" + second.device + "/rp_filter");
@@ -242,8 +242,8 @@ class ITEncryption {
                 }'
                 """);
         nodes.forEach(node -> node.overlay(nodes));
-        lookAll();
-        lookAll();
+        reconcileAll();
+        reconcileAll();
         startCapture();
         awaitTalk(control.podNamespace, home.podNamespace, home.pod);
         awaitTalk(home.podNamespace, office.podNamespace, office.pod);
@@ -263,7 +263,7 @@ class ITEncryption {
             node.encrypt(members(), old);
             assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key"))
                     .contains(old);
-            lookAll();
+            reconcileAll();
             assertThat(node.member().key()).isNotEqualTo(old);
             assertThat(TestNode.sh(node.namespace, "wg show " + node.device + " public-key"))
                     .contains(node.member().key());

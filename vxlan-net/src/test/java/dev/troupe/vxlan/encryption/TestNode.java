@@ -140,7 +140,7 @@ final class TestNode {
                 "node-" + number, "", number == 1, false, addresses(), key, site.name(), site.externalEndpoint());
     }
 
-    /** Looks once, and publishes its key. */
+    /** Reconciles once, and publishes its key. */
     TunnelReport encrypt(List<Member> members, String retiredKey) throws IOException {
         TunnelKeeper.Outcome outcome = keeper.encrypt(tunnel(overIpv6 ? 1350 : 1370), members, retiredKey);
         key = outcome.key();

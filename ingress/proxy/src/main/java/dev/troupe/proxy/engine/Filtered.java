@@ -59,7 +59,7 @@ final class Filtered {
     @Nullable
     String hashKey;
 
-    long mostBytes = Long.MAX_VALUE;
+    long maxBytes = Long.MAX_VALUE;
     boolean logged = true;
 
     private final List<RouteFilter.Headers> ofResponse = new ArrayList<>(0);
@@ -126,7 +126,7 @@ final class Filtered {
                 }
             }
             case RouteFilter.HashBy(Template key) -> hashKey = key.expand(this::variable);
-            case RouteFilter.BodyLimit(long bytes) -> mostBytes = bytes;
+            case RouteFilter.BodyLimit(long bytes) -> maxBytes = bytes;
             case RouteFilter.Unlogged _ -> logged = false;
             case RouteFilter.Timeouts given -> timeouts = given;
             case RouteFilter.Speak given -> protocol = given;

@@ -14,17 +14,17 @@ final class LimitedBody extends VertxInternals.RequestWrapper {
     private long left;
     private @Nullable Handler<Throwable> failed;
 
-    LimitedBody(HttpServerRequest request, long mostBytes, Runnable exceeded) {
+    LimitedBody(HttpServerRequest request, long maxBytes, Runnable exceeded) {
         super(request);
-        this.left = mostBytes;
+        this.left = maxBytes;
         this.exceeded = exceeded;
     }
 
-    static boolean announcesMore(HttpServerRequest request, long mostBytes) {
+    static boolean announcesMore(HttpServerRequest request, long maxBytes) {
         // Netty has refused a length that is no number.
-        return mostBytes != Long.MAX_VALUE
+        return maxBytes != Long.MAX_VALUE
                 && request.getHeader(HttpHeaders.CONTENT_LENGTH) instanceof String length
-                && Long.parseLong(length.strip()) > mostBytes;
+                && Long.parseLong(length.strip()) > maxBytes;
     }
 
     @Override

@@ -107,7 +107,7 @@ final class RouteExchange {
         filtered = wanted;
         if (wanted.reply != null) {
             answer(wanted.reply);
-        } else if (LimitedBody.announcesMore(request, wanted.mostBytes)) {
+        } else if (LimitedBody.announcesMore(request, wanted.maxBytes)) {
             tooLarge(wanted);
         } else if (wanted.rate != null && !isWithin(wanted.rate, found.route())) {
             answer(Reply.UNAVAILABLE, "this client has sent too many requests");
@@ -182,8 +182,8 @@ final class RouteExchange {
                 _ -> true,
                 tried -> backend = tried);
         HttpServerRequest front = request;
-        if (wanted.mostBytes != Long.MAX_VALUE && !request.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
-            front = new LimitedBody(front, wanted.mostBytes, () -> tooLarge(wanted));
+        if (wanted.maxBytes != Long.MAX_VALUE && !request.headers().contains(HttpHeaders.CONTENT_LENGTH)) {
+            front = new LimitedBody(front, wanted.maxBytes, () -> tooLarge(wanted));
         }
         if (!wanted.mirrors.isEmpty() && !ReverseProxy.asksForUpgrade(request)) {
             front = new MirroredRequest(front, engine.mirrorRoom, body -> mirror(wanted, passage, body));
@@ -214,7 +214,7 @@ final class RouteExchange {
         if (request.response().headWritten()) {
             request.response().reset();
         } else {
-            answer(Reply.TOO_LARGE, "the body has more than " + wanted.mostBytes + " bytes");
+            answer(Reply.TOO_LARGE, "the body has more than " + wanted.maxBytes + " bytes");
         }
     }
 

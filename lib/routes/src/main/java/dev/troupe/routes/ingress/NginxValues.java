@@ -86,12 +86,12 @@ final class NginxValues {
                 otherwise);
     }
 
-    int number(String name, int least, int most, int otherwise) {
+    int number(String name, int min, int max, int otherwise) {
         return get(
                 name,
                 text -> {
                     long number = scaled(text, Map.of("", 1L), "a number");
-                    require(number >= least && number <= most, "it is not between " + least + " and " + most);
+                    require(number >= min && number <= max, "it is not between " + min + " and " + max);
                     return (int) number;
                 },
                 otherwise);

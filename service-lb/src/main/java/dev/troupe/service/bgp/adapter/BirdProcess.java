@@ -32,7 +32,7 @@ public final class BirdProcess implements BgpDaemon {
 
     private static final Duration START = Duration.ofSeconds(10);
     private static final Duration EXIT = Duration.ofSeconds(3);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int LOG_BYTES = 1 << 20;
     private static final List<Path> FOLDERS =
             List.of(Path.of("/usr/local/sbin"), Path.of("/usr/sbin"), Path.of("/usr/bin"));
@@ -121,7 +121,7 @@ public final class BirdProcess implements BgpDaemon {
                     bird.destroyForcibly();
                     throw new IOException("BIRD does not start: " + lastLogLine());
                 }
-                LockSupport.parkNanos(LOOK.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }

@@ -166,7 +166,7 @@ public final class LinuxTunnel implements TunnelKernel {
         Subprocess.Result dump = Subprocess.run(commands.line(List.of("sh", "-c", DUMP, device)), "", ANSWER_LIMIT);
         if (!dump.ok() || dump.output().isBlank()) {
             if (dump.exitCode() < 0) {
-                // It hangs; the next look starts another one.
+                // It hangs; the next run starts another one.
                 process.stop();
             }
             throw new IOException(

@@ -21,7 +21,7 @@ final class WireGuardGo {
 
     private static final Logger LOG = LoggerFactory.getLogger(WireGuardGo.class);
     private static final Duration START_LIMIT = Duration.ofSeconds(10);
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
     private static final int LOG_BYTES = 256 * 1024;
 
     private final Commands commands;
@@ -63,7 +63,7 @@ final class WireGuardGo {
                 stop();
                 throw new IOException(PROGRAM + " does not start; see " + log.file());
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

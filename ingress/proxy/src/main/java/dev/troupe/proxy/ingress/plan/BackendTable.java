@@ -117,13 +117,13 @@ public final class BackendTable {
      *
      * @param random any number; the same gives the same
      */
-    public static List<Backend> choose(List<Backend> all, int random, int most) {
+    public static List<Backend> choose(List<Backend> all, int random, int limit) {
         if (all.size() == 1) {
             return all;
         }
         int first = Math.floorMod(random, all.size());
-        List<Backend> some = new ArrayList<>(Math.min(most, all.size()));
-        for (int i = 0; i < Math.min(most, all.size()); i++) {
+        List<Backend> some = new ArrayList<>(Math.min(limit, all.size()));
+        for (int i = 0; i < Math.min(limit, all.size()); i++) {
             some.add(all.get((first + i) % all.size()));
         }
         return some;

@@ -26,7 +26,7 @@ public final class ClientAffinity {
      * @param pods at least one
      */
     public List<Backend> choose(
-            ServiceBackendRef target, ServiceTarget.Pods pods, String address, long nowNanos, int most) {
+            ServiceBackendRef target, ServiceTarget.Pods pods, String address, long nowNanos, int limit) {
         List<Backend> all = pods.all();
         Stay stay = stays.get(target, address);
         int first = stay == null || nowNanos - stay.untilNanos() > 0 ? -1 : all.indexOf(stay.pod());
@@ -37,7 +37,7 @@ public final class ClientAffinity {
                 target,
                 address,
                 new Stay(all.get(first), nowNanos + pods.affinity().toNanos()));
-        return BackendTable.choose(all, first, most);
+        return BackendTable.choose(all, first, limit);
     }
 
     /** The index of the pod for a key. Rendezvous hashing: when a pod goes, only its own keys move. */
