@@ -25,7 +25,7 @@ public final class Omissions {
     private final EventRecorder events;
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
-    /** @param node this node's name */
+    /** Creates the reporter of the node with this name. */
     public Omissions(String node, ChangeFeed feed, EventRecorder events) {
         this.node = ResourceKey.clusterScoped(Resources.NODES, node);
         this.feed = feed;
@@ -35,14 +35,14 @@ public final class Omissions {
     /**
      * Reports an omitted object; the same message only once.
      *
-     * @param object as {@code Service default/web}
+     * @param object the kind and name of the object, such as {@code Service default/web}
      * @param consequence the rest of the sentence about the object, as {@code is not balanced}
      */
     public void leftOut(String object, String consequence, Throwable why) {
         leftOut(object, consequence, Failures.text(why));
     }
 
-    /** The same, with the cause as a text. */
+    /** Reports an omitted object whose cause is a text. */
     public void leftOut(String object, String consequence, String why) {
         // The reason quotes text from users, and a log message must be one line.
         String message =
@@ -53,7 +53,7 @@ public final class Omissions {
         }
     }
 
-    /** The object is in the rules, or deleted. */
+    /** Records that the object is in the rules again, or has been deleted. */
     public void settled(String object) {
         told.remove(object);
     }

@@ -93,8 +93,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
      * The dependencies of a proxy.
      *
      * @param node this node's name
-     * @param dns receives each change
-     * @param health receives each change
+     * @param dns receives each change of a Service or its endpoints
+     * @param health answers the health checks of Services with a local traffic policy
      * @param rotation receives the pods that are in the table
      * @param omissions receives Services that no rule can express
      * @param reachability tells which machines' endpoints to avoid
@@ -201,7 +201,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             underWay.stream().filter(this::isGone).forEach(told::remove);
             loop.succeeded();
         } else {
-            // All of it once more, with its dependencies.
+            // The next run repeats all Services of the failed one.
             marked.addAll(underWay);
             getContext().getLog().warn("cannot apply changes of Services, retrying: {}", Failures.text(failure));
             loop.failed();
@@ -372,7 +372,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                     parts.omissions().leftOut("Service " + name, consequence, "the machine needs it");
                 }
             } catch (RuntimeException odd) {
-                // The others must not be affected.
+                // One invalid Service must not keep the others out of the rules.
                 parts.omissions().leftOut("Service " + name, "is not balanced", odd);
                 tables.values().forEach(ofFamily -> ofFamily.put(name, ServiceTable.EMPTY));
             }

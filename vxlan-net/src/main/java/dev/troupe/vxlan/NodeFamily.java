@@ -6,7 +6,7 @@ import dev.troupe.api.IpNetwork;
 /**
  * The ranges of one address family, as one node has them.
  *
- * @param subnet of this node's pods
+ * @param subnet the range of this node's pods
  * @param pods the range of all nodes' pods
  * @param services the cluster's first range of cluster IPs
  */

@@ -91,12 +91,12 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
      * The dependencies of an overlay.
      *
      * @param node this node's name
-     * @param families those that this node uses now. The node's own packets to cluster IPs need a route, and so a
+     * @param families returns the address families that this node uses now. The node's own packets to cluster IPs need a route, and so a
      *     source address, before they are translated
-     * @param mtuBytes the device's MTU now
+     * @param mtuBytes returns the present MTU of the device
      * @param news receives a task to run after each change of the device, whoever made it, and of the families or the MTU
      * @param peers receives the other nodes when all are known, and after each change
-     * @param ownAddresses those of this machine on all devices; a range of Services that has one gets no route
+     * @param ownAddresses returns the addresses of all devices of this machine. A range of Services that has one gets no route
      * @param blocking runs tasks that block briefly
      */
     public record Parts(

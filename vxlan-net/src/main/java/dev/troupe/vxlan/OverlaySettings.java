@@ -9,7 +9,7 @@ import java.util.Locale;
  *
  * @param device the name of the network device
  * @param vni the number of the virtual network
- * @param udpPort on which all nodes receive
+ * @param udpPort the port on which all nodes receive
  * @param vtep what encapsulates frames on this node
  */
 public record OverlaySettings(String device, int vni, int udpPort, VtepChoice vtep) {
@@ -39,13 +39,13 @@ public record OverlaySettings(String device, int vni, int udpPort, VtepChoice vt
                             ", ", Arrays.stream(values()).map(VtepChoice::text).toList()));
         }
 
-        /** The value in configurations. */
+        /** Returns the value as configurations spell it. */
         public String text() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** @param root the whole configuration */
+    /** Reads the settings from the whole configuration. */
     public static OverlaySettings from(Config root) {
         Config overlay = root.getConfig("troupe.overlay");
         return new OverlaySettings(

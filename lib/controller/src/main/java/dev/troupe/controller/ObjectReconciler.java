@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 /** The logic of a controller for one object, beside the object's entity; called on one thread. */
 public interface ObjectReconciler {
 
-    /** As {@link Reconciler#watched}, for this state of the object. */
+    /** Returns the filters to follow for this state of the object. See {@link Reconciler#watched}. */
     List<FeedFilter> watched(StoredObject self);
 
     /** Adds a change to the view. Returns whether it requires a reconciliation. */
@@ -19,7 +19,7 @@ public interface ObjectReconciler {
     /** Compares desired with observed state, and writes differences. Reads its view before it returns. */
     CompletionStage<ReconcileResult> reconcile(StoredObject self);
 
-    /** As {@link Reconciler#pause}. */
+    /** Returns how long the next reconciliation waits. See {@link Reconciler#pause}. */
     default Duration pause() {
         return Duration.ZERO;
     }

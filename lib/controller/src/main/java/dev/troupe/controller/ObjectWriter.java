@@ -48,7 +48,7 @@ public final class ObjectWriter {
         this.cause = cause;
     }
 
-    /** A writer whose rows record this cause, for {@code troupe why}; null records none. */
+    /** Returns a writer whose writes record this cause for {@code troupe why}. Null records no cause. */
     public ObjectWriter because(@Nullable Cause cause) {
         return new ObjectWriter(this, cause);
     }
@@ -63,7 +63,7 @@ public final class ObjectWriter {
     }
 
     /**
-     * @param subresource as in the path of the object, for example {@code finalize}
+     * @param subresource the name of the subresource in the path of the object, for example {@code finalize}
      */
     public CompletionStage<WriteResponse> update(ResourceKey key, String subresource, ObjectNode object) {
         return write(new WriteRequest.Update(key, subresource, object, options()));
@@ -91,7 +91,7 @@ public final class ObjectWriter {
         return delete(key, uid, "Background");
     }
 
-    /** @param propagation Background, Foreground or Orphan */
+    /** Deletes the object if it still has this uid. The propagation is Background, Foreground or Orphan. */
     public CompletionStage<WriteResponse> delete(ResourceKey key, String uid, String propagation) {
         return write(new WriteRequest.Delete(key, null, propagation, uid, null, options()));
     }
@@ -128,24 +128,24 @@ public final class ObjectWriter {
                 .because(cause);
     }
 
-    /** The ApiException in a failed stage; other exceptions become an internal error. */
+    /** Returns the ApiException of a failed stage. Other exceptions become an internal error. */
     public static ApiException refusal(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         return cause instanceof ApiException refusal ? refusal : ApiException.internal(Failures.text(cause));
     }
 
-    /** Whether a request has only lost a race with another writer, as happens in a healthy cluster. */
+    /** Returns whether a request has only lost a race with another writer, as happens in a healthy cluster. */
     public static boolean isExpected(Throwable failure) {
         ApiException refusal = refusal(failure);
         return gone(refusal) || namespaceEnds(refusal);
     }
 
-    /** The namespace is being deleted and takes no new objects. */
+    /** Returns whether the namespace is being deleted, and so takes no new objects. */
     public static boolean namespaceEnds(ApiException refusal) {
         return refusal.causes().stream().anyMatch(cause -> cause.reason().equals("NamespaceTerminating"));
     }
 
-    /** The object was deleted, or replaced by another one. */
+    /** Returns whether the object was deleted or replaced by another one. */
     public static boolean gone(ApiException refusal) {
         return refusal.code() == 404 || refusal.code() == 409;
     }

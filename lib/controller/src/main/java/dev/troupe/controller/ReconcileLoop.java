@@ -80,7 +80,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private record Due() implements Message {}
 
-    /** A controller that runs once in the cluster. */
+    /** Creates a controller that runs once in the cluster. */
     public static <K> Behavior<Message> create(Controller.Context context, Reconciler<K> reconciler) {
         return create(context, reconciler, new Turns());
     }
@@ -90,13 +90,13 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
                 Behaviors.withTimers(timers -> new ReconcileLoop<>(actor, context, timers, reconciler, turns)));
     }
 
-    /** A controller that runs beside the entity of its object. */
+    /** Creates a controller that runs beside the entity of its object. */
     public static Behavior<SelfChanged> forObject(
             ResourceKey key, Controller.Context context, ObjectReconciler reconciler) {
         return forObject(key, context, reconciler, new Turns());
     }
 
-    /** @param turns shared by the controllers of a kind that has many objects and many writes */
+    /** Creates a controller of one object that takes turns with the others of a kind with many objects and writes. */
     public static Behavior<SelfChanged> forObject(
             ResourceKey key, Controller.Context context, ObjectReconciler reconciler, Turns turns) {
         return Behaviors.transformMessages(

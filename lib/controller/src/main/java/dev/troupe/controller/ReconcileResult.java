@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The result of a reconciliation.
  *
  * @param revision the highest revision that it wrote; the key is reconciled again when the view contains it
- * @param self the controller's own object if it was written
- * @param again when to reconcile again without a change, null for never
- * @param failed a write was refused; the reconciliation is repeated with increasing delays
+ * @param self the controller's own object as it was written, or null if it was not
+ * @param again the delay after which to reconcile again without a change, or null for never
+ * @param failed whether a write was refused. The reconciliation is then repeated with increasing delays
  */
 public record ReconcileResult(
         long revision,
@@ -26,7 +26,7 @@ public record ReconcileResult(
     public static final ReconcileResult NOTHING = new ReconcileResult(0, null, null, false);
     public static final ReconcileResult FAILED = new ReconcileResult(0, null, null, true);
 
-    /** Nothing was written, or there is nothing to wait for. */
+    /** Returns the result of a reconciliation that wrote nothing, or has nothing to wait for. */
     public static CompletionStage<ReconcileResult> nothing() {
         return CompletableFuture.completedFuture(NOTHING);
     }
@@ -35,7 +35,7 @@ public record ReconcileResult(
         return new ReconcileResult(written.object().revision(), null, null, false);
     }
 
-    /** The object in the response replaces the old one, so there is nothing to wait for. */
+    /** Returns the result of a write to the controller's own object. The response has that object, so nothing is awaited. */
     public static ReconcileResult wroteSelf(WriteResponse written) {
         return new ReconcileResult(0, written.object(), null, false);
     }
@@ -44,13 +44,13 @@ public record ReconcileResult(
         return new ReconcileResult(0, null, after, false);
     }
 
-    /** The result of a write. */
+    /** Returns the result of a write, whether it succeeds or is refused. */
     public static CompletionStage<ReconcileResult> of(CompletionStage<WriteResponse> write) {
         return write.handle((written, refused) -> refused == null ? wrote(written) : refused(refused));
     }
 
     /**
-     * The result of a refused write. It is repeated, also if a role or a quota forbids it, because both can change. Only
+     * Returns the result of a refused write. It is repeated, also if a role or a quota forbids it, because both can change. Only
      * an object that is gone and a namespace that is being deleted do not come back. A missing namespace may: controllers
      * start before the first ones exist.
      */

@@ -16,15 +16,15 @@ import java.util.function.Consumer;
  */
 public interface Reconciler<K> {
 
-    /** The controller's name in metrics. */
+    /** Returns the controller's name in metrics. */
     default String name() {
         return WorkQueueMetrics.nameOf(getClass());
     }
 
-    /** The filters to follow. Called again after {@link #told}. Resources may come and go, but each keeps its first filters. */
+    /** Returns the filters to follow. It is called again after {@link #told}. Resources may come and go, but each keeps its first filters. */
     List<FeedFilter> watched();
 
-    /** Whether the last change may have altered {@link #watched}. */
+    /** Returns whether the last change may have altered {@link #watched}. */
     default boolean watchesOthers() {
         return false;
     }
@@ -35,7 +35,7 @@ public interface Reconciler<K> {
     /** Receives the controller's own object from the entity beside which it runs. */
     default void told(StoredObject self, Consumer<K> queue) {}
 
-    /** All existing objects have been received; reconciliations start after this call. */
+    /** Is called when all existing objects have been received. Reconciliations start after this call. */
     default void synced(Consumer<K> queue) {}
 
     /**
@@ -44,11 +44,11 @@ public interface Reconciler<K> {
      */
     CompletionStage<ReconcileResult> reconcile(K key);
 
-    /** A reconciliation has ended. */
+    /** Is called when a reconciliation has ended. */
     default void reconciled(K key, ReconcileResult result, Consumer<K> queue) {}
 
     /**
-     * How long the key waits for its next reconciliation, whatever changes meanwhile. Asked when the view contains the
+     * Returns how long the key waits for its next reconciliation, whatever changes meanwhile. It is asked when the view contains the
      * writes of the last one. See {@link Burst}.
      */
     default Duration pause(K key) {
@@ -56,13 +56,13 @@ public interface Reconciler<K> {
     }
 
     /**
-     * What a cluster needs from this controller and does not have yet, for {@code /readyz}; empty if nothing. Asked after
+     * Returns what the cluster still needs from this controller, if anything, for {@code /readyz}. It is asked after
      * {@link #synced}, and no more once it was empty.
      */
     default Optional<String> unfinished() {
         return Optional.empty();
     }
 
-    /** The controller stops here; it may start on another node. */
+    /** Is called when the controller stops on this node. It may start on another node. */
     default void stopped() {}
 }

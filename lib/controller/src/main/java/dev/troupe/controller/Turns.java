@@ -24,7 +24,7 @@ public final class Turns {
         this.limit = limit;
     }
 
-    /** Whether it has its turn. If not, {@code wake} runs when it has, on any thread. */
+    /** Returns whether the caller has its turn. If not, {@code wake} runs when it has, on any thread. */
     synchronized boolean enter(Object who, Runnable wake) {
         if (holders.size() < limit) {
             holders.add(who);

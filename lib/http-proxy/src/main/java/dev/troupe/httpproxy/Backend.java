@@ -3,8 +3,8 @@ package dev.troupe.httpproxy;
 /**
  * A server to which a request may be forwarded.
  *
- * @param host its address
- * @param protocol that it uses
+ * @param host the address of the server
+ * @param protocol the protocol that the server speaks
  * @param name the DNS name that has led to the address, which TLS requests; empty for none
  */
 public record Backend(String host, int port, Protocol protocol, String name) {
@@ -36,12 +36,12 @@ public record Backend(String host, int port, Protocol protocol, String name) {
         }
     }
 
-    /** One that is known by its address. */
+    /** Creates a backend that is known only by its address. */
     public Backend(String host, int port, Protocol protocol) {
         this(host, port, protocol, "");
     }
 
-    /** {@code host:port}, as in URLs. */
+    /** Returns {@code host:port} as it is written in URLs. */
     public String authority() {
         return bracketed() + ':' + port;
     }

@@ -38,14 +38,14 @@ public final class EventLoops {
                 .build();
     }
 
-    /** Where a server listens. Servers whose options have the same negative port share a free one. */
+    /** Returns where a server listens. Servers whose options have the same negative port share a free one. */
     public static SocketAddress address(NetServerOptions options) {
         return options.getPort() < 0
                 ? SocketAddress.sharedRandomPort(-options.getPort(), options.getHost())
                 : SocketAddress.inetSocketAddress(options.getPort(), options.getHost());
     }
 
-    /** The fastest available transport. */
+    /** Returns the fastest available transport. */
     public static Transport fastest() {
         return Objects.requireNonNullElse(Transport.nativeTransport(), Transport.NIO);
     }

@@ -62,7 +62,7 @@ public final class ReverseProxy {
         this(vertx, settings, options -> {});
     }
 
-    /** @param security may set trusted certificates and a client certificate; by default every backend is trusted */
+    /** Creates a proxy. It trusts every backend unless {@code security} sets certificates, which may include its own. */
     public ReverseProxy(Vertx vertx, ProxySettings settings, Consumer<HttpClientOptions> security) {
         this(vertx, settings, security, null);
     }
@@ -76,7 +76,7 @@ public final class ReverseProxy {
         this(vertx, settings, security, serverName, false);
     }
 
-    /** A proxy whose connections to backends are charged to the memory budget; see {@link ConnectionMeter}. */
+    /** Creates a proxy whose connections to backends are charged to the memory budget; see {@link ConnectionMeter}. */
     public static ReverseProxy metered(Vertx vertx, ProxySettings settings) {
         return new ReverseProxy(vertx, settings, options -> {}, null, true);
     }
@@ -165,7 +165,7 @@ public final class ReverseProxy {
                 .setVerifyHost(false);
     }
 
-    /** Forwards a request, which must be paused; on its event loop. */
+    /** Forwards a request, which must be paused. Call this on the event loop of the request. */
     public void pass(HttpServerRequest request, ProxyRequest passage) {
         Context context = vertx.getOrCreateContext();
         new ProxyExchange(context, this, settings, request, passage).begin();
@@ -174,7 +174,7 @@ public final class ReverseProxy {
     /**
      * As {@link #pass(HttpServerRequest, ProxyRequest)}, with a time limit in the place of the usual one.
      *
-     * @param limit until the end of the response, or until an upgrade; zero for none
+     * @param limit the time until the end of the response or until an upgrade, or zero for no limit
      */
     public void pass(HttpServerRequest request, ProxyRequest passage, Duration limit) {
         ProxySettings patient = new ProxySettings(
@@ -281,7 +281,7 @@ public final class ReverseProxy {
     }
 
     /**
-     * Whether a request asks for another protocol on its connection. An upgrade to HTTP/2 is not counted: its later
+     * Returns whether a request asks for another protocol on its connection. An upgrade to HTTP/2 is not counted: its later
      * requests would bypass all checks here.
      */
     public static boolean asksForUpgrade(HttpServerRequest request) {

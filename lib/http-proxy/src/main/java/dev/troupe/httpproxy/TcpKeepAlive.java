@@ -23,7 +23,7 @@ public final class TcpKeepAlive {
 
     private TcpKeepAlive() {}
 
-    /** @param connection a socket of Vert.x, or a connection of its HTTP server or client */
+    /** Turns on keep-alive probes for a socket of Vert.x, or for a connection of its HTTP server or client. */
     public static void notice(Object connection) {
         if (VertxInternals.findChannel(connection) instanceof Channel channel && channel.isOpen()) {
             ChannelConfig config = channel.config();

@@ -1,4 +1,4 @@
 package dev.troupe.routes;
 
-/** An Ingress, HTTPRoute or GRPCRoute, in metrics and logs. */
+/** Identifies an Ingress, HTTPRoute or GRPCRoute in metrics and logs. */
 public record RouteName(String kind, String namespace, String name) {}

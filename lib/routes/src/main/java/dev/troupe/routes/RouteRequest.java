@@ -7,21 +7,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What routes compare.
+ * The parts of a request that routes compare.
  *
- * @param path see {@link RequestPath#plain}
- * @param query as the client sent it; empty if there is none
- * @param headers the values of a header
+ * @param path the path, normalized by {@link RequestPath#plain}
+ * @param query the query as the client sent it, or empty if there is none
+ * @param headers returns the values of the header with a given name
  */
 public record RouteRequest(
         String method, String path, String query, Function<String, List<String>> headers, RegexBudget budget) {
 
-    /** The same request for another path. */
+    /** Returns the same request for another path. */
     public RouteRequest withPath(String other) {
         return new RouteRequest(method, other, query, headers, budget);
     }
 
-    /** Whether it is a call of gRPC. */
+    /** Returns whether the request is a call of gRPC. */
     public boolean isGrpc() {
         String type = header("content-type");
         return type != null
@@ -30,13 +30,13 @@ public record RouteRequest(
                         || type.startsWith("application/grpc;"));
     }
 
-    /** Repeated headers count as one list (RFC 9110, 5.3). */
+    /** Returns the value of a header, or null. Repeated headers count as one list (RFC 9110, 5.3). */
     public @Nullable String header(String name) {
         List<String> values = headers.apply(name);
         return values.isEmpty() ? null : String.join(",", values);
     }
 
-    /** The first value of a cookie. */
+    /** Returns the first value of a cookie, or null. */
     public @Nullable String cookie(String name) {
         for (String line : headers.apply("cookie")) {
             for (String pair : line.split(";", -1)) {
@@ -48,7 +48,7 @@ public record RouteRequest(
         return null;
     }
 
-    /** The first value of a parameter of the query. */
+    /** Returns the first value of a parameter of the query, or null. */
     public @Nullable String parameter(String name) {
         for (String pair : RequestPath.text(query).split("&", -1)) {
             int equals = pair.indexOf('=');

@@ -3,12 +3,12 @@ package dev.troupe.routes;
 /**
  * A port of a Service to which requests are sent.
  *
- * @param service {@code namespace/name}
- * @param portName empty if the port is given by number
- * @param portNumber 0 if the port is given by name
+ * @param service the Service, as {@code namespace/name}
+ * @param portName the name of the port, or empty if it is given by number
+ * @param portNumber the number of the port, or 0 if it is given by name
  */
 public record ServiceBackendRef(String service, String portName, int portNumber) {
-    /** Without the namespace. */
+    /** Returns the name of the Service without its namespace. */
     public String name() {
         return service.substring(service.indexOf('/') + 1);
     }

@@ -18,9 +18,9 @@ public final class TakenPorts {
     private final Map<String, String> waiting = new ConcurrentSkipListMap<>();
 
     /**
-     * A part cannot open its port, and retries.
+     * Records that a part of the node cannot open its port, and will retry.
      *
-     * @param part the affected part, as {@code DNS}
+     * @param part the name of the affected part, such as {@code DNS}
      * @param failure the kernel's error
      */
     public void missing(String part, Port port, Throwable failure) {
@@ -31,7 +31,7 @@ public final class TakenPorts {
                 holder.isEmpty() ? "which cannot be opened: " + Failures.text(failure) : "which is used by " + holder);
     }
 
-    /** A part leaves its port to another program. */
+    /** Records that a part leaves its port to another program. */
     public void left(String part, Port port, String holder) {
         waits(part, port, "which is used by " + holder);
     }
@@ -43,7 +43,7 @@ public final class TakenPorts {
         }
     }
 
-    /** A part has its port, or does not need it any more. */
+    /** Records that a part has its port, or does not need it any more. */
     public void settled(String part, Port port) {
         if (waiting.remove(key(part, port)) != null) {
             LOG.info("{} does not wait for {} any more", part, port);
@@ -54,7 +54,7 @@ public final class TakenPorts {
         return part + ' ' + port;
     }
 
-    /** Which parts wait for which ports, and who uses these; empty if none waits. */
+    /** Describes which parts wait for which ports, and who uses these. The text is empty if none waits. */
     public String told() {
         return String.join("; ", waiting.values());
     }

@@ -86,7 +86,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
      *
      * @param node this node's name
      * @param withdrawn whether the machine shuts down, which its Node shows only after its proxy has closed
-     * @param interval see {@link #INTERVAL}
+     * @param interval the pause between two polls, usually {@link #INTERVAL}
      * @param blocking runs tasks that block briefly
      */
     public record Parts(

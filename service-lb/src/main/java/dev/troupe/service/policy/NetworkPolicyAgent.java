@@ -73,7 +73,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
      *
      * @param node this node's name
      * @param bridge the network device that connects its pods
-     * @param dnsAddress at which it serves DNS, empty if it does not
+     * @param dnsAddress the address at which the node serves DNS, or empty if it does not
      * @param omissions receives policies and pods that no rule can express
      * @param blocking runs tasks that block briefly
      */

@@ -24,11 +24,11 @@ public final class MachineNetwork {
     private MachineNetwork() {}
 
     /**
-     * The address ranges of the cluster of this machine.
+     * Returns the address ranges of the cluster of this machine.
      *
      * @param pods the ranges of all pods, as {@link IpRanges#parse} reads them
-     * @param services those of cluster IPs
-     * @param address of this machine for other nodes; the network is left out if no device has this address
+     * @param services the ranges of cluster IPs
+     * @param address the address of this machine for other nodes. Its network is left out if no device has this address
      * @throws IllegalArgumentException if one is no range
      */
     public static NetworkRanges ranges(String pods, String services, String address) {
@@ -81,14 +81,14 @@ public final class MachineNetwork {
         }
     }
 
-    /** The networks that no range of a node may overlap: that of its address, and those of the other family on the same device. */
+    /** Returns the networks that no range may overlap: that of this address, and those of the other family on its device. */
     public static List<IpNetwork> networksOfNode(String address) {
         IpFamily family = IpFamily.of(IpAddress.parse(address));
         Stream<IpNetwork> ofOtherFamily = linksOfDevice(address).stream().filter(link -> IpFamily.of(link) != family);
         return Stream.concat(subnet(address).stream(), ofOtherFamily).toList();
     }
 
-    /** The networks of all addresses of the device that has this one. */
+    /** Returns the networks of all addresses of the device that has this one. */
     public static List<IpNetwork> linksOfDevice(String address) {
         return device(address).stream()
                 .flatMap(device -> device.getInterfaceAddresses().stream())

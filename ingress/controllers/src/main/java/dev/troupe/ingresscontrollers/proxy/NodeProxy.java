@@ -122,11 +122,11 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
     /**
      * The dependencies of this actor.
      *
-     * @param node its name
-     * @param address the node's
-     * @param clusterRanges those of pods and Services in the node's settings
-     * @param certificatePem for clients that request a name without its own certificate
-     * @param keyPem its key
+     * @param node the name of this node
+     * @param address the address of the node
+     * @param clusterRanges the address ranges of pods and Services in the node's settings
+     * @param certificatePem the certificate for clients that request a name without its own certificate
+     * @param keyPem the private key of that certificate
      * @param taken receives ports that others use
      * @param reachability tells which machines' endpoints to avoid
      */
