@@ -8,8 +8,8 @@ import dev.troupe.api.IpNetwork;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Parts parts;
     private final TimerScheduler<Command> timers;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final Map<String, JsonNode> services = new HashMap<>();
     private final Map<String, Map<String, JsonNode>> slices = new HashMap<>();
     private final Map<ResourceKey, String> owners = new HashMap<>();
@@ -126,7 +126,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Apply(), this::apply);
+        this.loop = new HostLoop<>(context, timers, new Apply(), this::apply);
         this.told = told;
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));

@@ -7,8 +7,8 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.IpRanges;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.FurtherServiceRanges;
@@ -57,7 +57,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     private final Parts parts;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final Map<String, PeerClaim> nodes = new HashMap<>();
     private final Map<String, JsonNode> serviceCidrs = new HashMap<>();
     private Peers peers = new Peers(List.of(), new TreeMap<>());
@@ -125,7 +125,7 @@ public final class Overlay extends InformerBehavior<Overlay.Command> {
     private Overlay(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.loop = new WorkLoop<>(context, timers, new Reconcile(), this::reconcile);
+        this.loop = new HostLoop<>(context, timers, new Reconcile(), this::reconcile);
         this.families = parts.families().get();
         timers.startTimerWithFixedDelay("poll", new KernelChanged(), POLL_INTERVAL);
         follow(parts.feed(), List.of(Resources.NODES, Resources.SERVICE_CIDRS), Changed::new, new Complete());

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -57,7 +57,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final DaemonDriver driver;
     private final BalancedServices services = new BalancedServices();
     private SpeakerPlan plan = SpeakerPlan.NONE;
@@ -117,7 +117,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Tick(), this::reconcile);
+        this.loop = new HostLoop<>(context, timers, new Tick(), this::reconcile);
         this.driver = new DaemonDriver(parts.daemon(), parts.packets());
         List<FeedFilter> filters = new ArrayList<>();
         BalancedServices.RESOURCES.forEach(resource -> filters.add(FeedFilter.of(resource)));

@@ -4,8 +4,8 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
@@ -58,7 +58,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private final Parts parts;
 
     /** Every beat polls it, which also covers a failed run and the changes during a run. */
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
 
     private final ClaimedAddresses claims;
     private final Set<String> probing = new HashSet<>();
@@ -148,7 +148,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private LoadBalancerAnnouncer(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.loop = new WorkLoop<>(context, timers, new Beat(), this::reconcile);
+        this.loop = new HostLoop<>(context, timers, new Beat(), this::reconcile);
         this.claims = new ClaimedAddresses(parts.node());
         this.addresses = new AddressUpdater(parts.link(), System::nanoTime);
         follow(

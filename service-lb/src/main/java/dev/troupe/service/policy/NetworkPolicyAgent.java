@@ -3,8 +3,8 @@ package dev.troupe.service.policy;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -41,7 +41,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             List.of(Resources.NETWORK_POLICIES, Resources.NAMESPACES, Resources.PODS);
 
     private final Parts parts;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final PolicyPlan plan;
 
     /** Up to which revision a pod is known: a pod that was read directly may be newer than the pending changes. */
@@ -97,7 +97,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     private NetworkPolicyAgent(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
-        this.loop = new WorkLoop<>(context, timers, new Apply(), this::apply);
+        this.loop = new HostLoop<>(context, timers, new Apply(), this::apply);
         this.plan = new PolicyPlan(parts.bridge(), parts.dnsAddress());
         parts.gate().attend(context.getSelf());
         // Until everything is known, the table stays as the last process left it.

@@ -7,8 +7,8 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.log.FailureLog;
@@ -62,7 +62,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final SortedMap<String, Member> members = new TreeMap<>();
     private final ReportPace pace = new ReportPace();
     private @Nullable NodeView self;
@@ -114,7 +114,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Reconcile(), this::reconcile);
+        this.loop = new HostLoop<>(context, timers, new Reconcile(), this::reconcile);
         // Until all Nodes are known, the keeper works with those that it has stored.
         loop.loaded();
         ActorRef<Command> own = context.getSelf();
@@ -188,7 +188,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
             Throwable failure = Objects.requireNonNull(reconciled.failure());
             FAILURES.warn("update", "the tunnel to other nodes", failure);
             report(TunnelReport.failed(Failures.text(failure)));
-            if (loop.state() == WorkLoop.State.RUNNING_AND_REQUESTED) {
+            if (loop.state() == HostLoop.State.RUNNING_AND_REQUESTED) {
                 // Not at once: a wireguard-go that cannot start would be started in a loop.
                 loop.retryAfter(SETTLING);
             } else {

@@ -7,8 +7,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
-import dev.troupe.controller.WorkLoop;
 import dev.troupe.host.network.HostAddress;
 import dev.troupe.ingresscontrollers.proxy.plan.RouteBudget;
 import dev.troupe.protocol.controller.EventRecorder;
@@ -66,7 +66,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
-    private final WorkLoop<Command> loop;
+    private final HostLoop<Command> loop;
     private final ResourceKey node;
     private final RouteInputs inputs;
     private final PodPorts podPorts;
@@ -157,7 +157,7 @@ public final class NodeProxy extends InformerBehavior<NodeProxy.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
-        this.loop = new WorkLoop<>(context, timers, new Update(), this::update);
+        this.loop = new HostLoop<>(context, timers, new Update(), this::update);
         this.node = ResourceKey.clusterScoped(Resources.NODES, parts.node());
         this.inputs = new RouteInputs(parts.feed(), parts.budget());
         this.podPorts = new PodPorts(parts.settings());

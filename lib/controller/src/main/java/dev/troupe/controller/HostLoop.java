@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the messages of the actor
  */
-public final class WorkLoop<C> {
+public final class HostLoop<C> {
     /** The states of a loop. */
     public enum State {
         /** The actor does not know the whole state yet. Requests are ignored, because the first run covers them. */
@@ -57,7 +57,7 @@ public final class WorkLoop<C> {
      * @param wakeUp the message of the loop's timer, to which the actor responds with {@link #request} or {@link #poll}
      * @param starter reads the actor's state and passes the work to {@link #run}, or returns if there is nothing to do
      */
-    public WorkLoop(ActorContext<C> context, TimerScheduler<C> timers, C wakeUp, Runnable starter) {
+    public HostLoop(ActorContext<C> context, TimerScheduler<C> timers, C wakeUp, Runnable starter) {
         this.context = context;
         this.timers = timers;
         this.wakeUp = wakeUp;
@@ -104,12 +104,12 @@ public final class WorkLoop<C> {
 
     /** Sets the loop's only timer, in place of an earlier time. A run that starts meanwhile does not cancel it. */
     public void wakeUpAfter(Duration delay) {
-        timers.startSingleTimer(WorkLoop.class, wakeUp, delay);
+        timers.startSingleTimer(HostLoop.class, wakeUp, delay);
     }
 
     /** Returns whether the timer is set, by {@link #wakeUpAfter} or for a retry. */
     public boolean isTimerSet() {
-        return timers.isTimerActive(WorkLoop.class);
+        return timers.isTimerActive(HostLoop.class);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.troupe.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.controller.WorkLoop.State;
+import dev.troupe.controller.HostLoop.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,18 +13,18 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class WorkLoopTest {
+class HostLoopTest {
     private final List<CompletableFuture<String>> runs = new ArrayList<>();
     private final List<String> received = new ArrayList<>();
     private final List<String> callbacks = new ArrayList<>();
     private boolean hasWork = true;
     private BehaviorTestKit<String> actor;
-    private WorkLoop<String> loop;
+    private HostLoop<String> loop;
 
     @BeforeEach
     void createActor() {
         actor = BehaviorTestKit.create(Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            loop = new WorkLoop<>(context, timers, "wake up", this::start);
+            loop = new HostLoop<>(context, timers, "wake up", this::start);
             return Behaviors.receiveMessage(message -> {
                 received.add(message);
                 return Behaviors.same();
