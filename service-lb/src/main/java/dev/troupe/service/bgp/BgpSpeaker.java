@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * conditions of its Node. It changes nothing before it knows all objects, so a restart of the JVM withdraws no route.
  */
 public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
-    /** The usual pause between two looks at the sessions. */
+    /** The usual pause between two polls of the sessions. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(BgpSpeaker.class);
@@ -56,12 +57,11 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final HostLoop<Command> loop;
     private final DaemonDriver driver;
     private final BalancedServices services = new BalancedServices();
     private SpeakerPlan plan = SpeakerPlan.NONE;
     private Map<String, SessionState> states = Map.of();
-    private boolean complete;
-    private boolean busy;
     private boolean changed;
     private boolean writing;
     private int ticksSinceWrite = TICKS_BETWEEN_WRITES;
@@ -75,7 +75,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
 
     private record Complete() implements Command {}
 
-    private record Looked(
+    private record Reconciled(
             @Nullable Map<String, SessionState> states,
             @Nullable Throwable failure) implements Command {}
 
@@ -86,7 +86,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
      *
      * @param node this node's name
      * @param withdrawn whether the machine shuts down, which its Node shows only after its proxy has closed
-     * @param interval see {@link #INTERVAL}
+     * @param interval the pause between two polls, usually {@link #INTERVAL}
      * @param blocking runs tasks that block briefly
      */
     public record Parts(
@@ -117,6 +117,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new HostLoop<>(context, timers, new Tick(), this::reconcile);
         this.driver = new DaemonDriver(parts.daemon(), parts.packets());
         List<FeedFilter> filters = new ArrayList<>();
         BalancedServices.RESOURCES.forEach(resource -> filters.add(FeedFilter.of(resource)));
@@ -134,20 +135,24 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                                 change.object().key().resource())
                         || services.changed(change);
                 if (changed) {
-                    look();
+                    loop.request();
                 }
             }
             case Complete _ -> {
-                complete = true;
+                loop.loaded();
                 changed = true;
-                look();
+                loop.request();
             }
             case Tick _ -> {
                 changed |= parts.withdrawn().getAsBoolean();
                 ticksSinceWrite = Math.min(ticksSinceWrite + 1, TICKS_BETWEEN_WRITES);
-                look();
+                if (changed) {
+                    loop.request();
+                } else {
+                    loop.poll();
+                }
             }
-            case Looked looked -> looked(looked);
+            case Reconciled reconciled -> reconciled(reconciled);
             case Written written -> {
                 writing = false;
                 if (written.failure() != null) {
@@ -157,10 +162,7 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         }
     }
 
-    private void look() {
-        if (!complete || busy) {
-            return;
-        }
+    private void reconcile() {
         if (changed) {
             changed = false;
             plan = plan();
@@ -169,13 +171,11 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
         if (!plan.sessions().isEmpty()) {
             parts.lease().relyOn();
         }
-        busy = true;
         SpeakerPlan wanted = plan;
-        getContext()
-                .pipeToSelf(
-                        CompletableFuture.supplyAsync(
-                                () -> driver.follow(wanted, parts.lease().valid()), parts.blocking()),
-                        Looked::new);
+        loop.run(
+                CompletableFuture.supplyAsync(
+                        () -> driver.follow(wanted, parts.lease().valid()), parts.blocking()),
+                Reconciled::new);
     }
 
     private SpeakerPlan plan() {
@@ -191,22 +191,20 @@ public final class BgpSpeaker extends InformerBehavior<BgpSpeaker.Command> {
                 .orElse(SpeakerPlan.NONE);
     }
 
-    private void looked(Looked looked) {
-        busy = false;
-        if (looked.states() != null) {
-            tell(looked.states());
-        } else if (looked.failure() != null) {
-            FAILURES.warn("control", "BIRD", looked.failure());
+    private void reconciled(Reconciled reconciled) {
+        if (reconciled.states() != null) {
+            tell(reconciled.states());
+        } else if (reconciled.failure() != null) {
+            FAILURES.warn("control", "BIRD", reconciled.failure());
         }
         boolean reported = report();
-        if (reported && states.isEmpty() && looked.failure() == null) {
+        if (reported && states.isEmpty() && reconciled.failure() == null) {
             timers.cancelAll(); // no peer selects this node
         } else if (!timers.isTimerActive(Tick.class)) {
             timers.startTimerWithFixedDelay(Tick.class, new Tick(), parts.interval());
         }
-        if (changed) {
-            look();
-        }
+        // After a failure, the next tick tries again.
+        loop.finished();
     }
 
     private void tell(Map<String, SessionState> now) {

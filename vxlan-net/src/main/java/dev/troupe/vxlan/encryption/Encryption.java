@@ -7,6 +7,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -54,18 +55,19 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     /** After a change, handshakes are under way, and pods may still be starting with the former MTU. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
-    private static final int LOOKS_AFTER_THE_END = 12;
+    /** Once encryption is off, polling ends after this many runs. */
+    private static final int MAX_RUNS_WHILE_OFF = 12;
+
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(Encryption.class), "encryption");
 
     private final Parts parts;
     private final TimerScheduler<Command> timers;
+    private final HostLoop<Command> loop;
     private final SortedMap<String, Member> members = new TreeMap<>();
     private final ReportPace pace = new ReportPace();
     private @Nullable NodeView self;
     private boolean complete;
-    private boolean busy;
-    private boolean again;
-    private int clearLooks;
+    private int runsWhileOff;
 
     /** Messages of this actor. */
     public sealed interface Command {}
@@ -77,9 +79,9 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
 
     private record Complete() implements Command {}
 
-    private record Look() implements Command {}
+    private record Reconcile() implements Command {}
 
-    private record Looked(
+    private record Reconciled(
             TunnelKeeper.@Nullable Outcome outcome,
             @Nullable Throwable failure) implements Command {}
 
@@ -112,8 +114,11 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         super(context, Command.class);
         this.parts = parts;
         this.timers = timers;
+        this.loop = new HostLoop<>(context, timers, new Reconcile(), this::reconcile);
+        // Until all Nodes are known, the keeper works with those that it has stored.
+        loop.loaded();
         ActorRef<Command> own = context.getSelf();
-        parts.keeper().whenEnded(() -> own.tell(new Look()));
+        parts.keeper().whenEnded(() -> own.tell(new Reconcile()));
         follow(parts.feed(), List.of(Resources.NODES), NodeChanged::new, new Complete());
         own.tell(new Changed());
     }
@@ -122,17 +127,17 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
     protected void on(Command command) {
         switch (command) {
             case Changed _ -> {
-                clearLooks = 0;
-                timers.startTimerWithFixedDelay("poll", new Look(), POLL_INTERVAL);
-                lookTwice();
+                runsWhileOff = 0;
+                timers.startTimerWithFixedDelay("poll", new Reconcile(), POLL_INTERVAL);
+                reconcileTwice();
             }
             case NodeChanged changed -> changed(changed.change());
             case Complete _ -> {
                 complete = true;
-                lookTwice();
+                reconcileTwice();
             }
-            case Look _ -> look();
-            case Looked looked -> looked(looked);
+            case Reconcile _ -> loop.request();
+            case Reconciled reconciled -> reconciled(reconciled);
         }
     }
 
@@ -147,7 +152,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
             self = node;
         }
         if (complete && !(Objects.equals(member, former) && retired.equals(retiredKey()))) {
-            lookTwice();
+            reconcileTwice();
         }
     }
 
@@ -155,20 +160,15 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         return self == null ? "" : self.metadata().annotation(EncryptionKeys.RETIRED_KEY);
     }
 
-    private void lookTwice() {
-        look();
-        timers.startSingleTimer("settled", new Look(), SETTLING);
+    private void reconcileTwice() {
+        loop.request();
+        loop.wakeUpAfter(SETTLING);
     }
 
-    private void look() {
-        if (busy) {
-            again = true;
-            return;
-        }
-        busy = true;
+    private void reconcile() {
         List<Member> all = complete ? List.copyOf(members.values()) : null;
         String retired = retiredKey();
-        getContext().pipeToSelf(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Looked::new);
+        loop.run(CompletableFuture.supplyAsync(() -> keep(all, retired), parts.blocking()), Reconciled::new);
     }
 
     private TunnelKeeper.Outcome keep(@Nullable List<Member> all, String retired) {
@@ -182,28 +182,27 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         }
     }
 
-    private void looked(Looked looked) {
-        busy = false;
-        TunnelKeeper.Outcome outcome = looked.outcome();
+    private void reconciled(Reconciled reconciled) {
+        TunnelKeeper.Outcome outcome = reconciled.outcome();
         if (outcome == null) {
-            Throwable failure = Objects.requireNonNull(looked.failure());
+            Throwable failure = Objects.requireNonNull(reconciled.failure());
             FAILURES.warn("update", "the tunnel to other nodes", failure);
             report(TunnelReport.failed(Failures.text(failure)));
-            // Not at once: a wireguard-go that cannot start would be started in a loop.
-            if (again) {
-                timers.startSingleTimer("settled", new Look(), SETTLING);
+            if (loop.state() == HostLoop.State.RUNNING_AND_REQUESTED) {
+                // Not at once: a wireguard-go that cannot start would be started in a loop.
+                loop.retryAfter(SETTLING);
+            } else {
+                // The next poll tries again.
+                loop.finished();
             }
         } else {
             boolean said = publish(outcome.key());
             said &= report(outcome.report());
-            if (said && outcome.report().equals(TunnelReport.OFF) && ++clearLooks >= LOOKS_AFTER_THE_END) {
+            if (said && outcome.report().equals(TunnelReport.OFF) && ++runsWhileOff >= MAX_RUNS_WHILE_OFF) {
                 timers.cancel("poll");
             }
-            if (again) {
-                look();
-            }
+            loop.succeeded();
         }
-        again = false;
     }
 
     /** Returns whether the Node has this key already, and with it the node's site. */
@@ -245,7 +244,7 @@ public final class Encryption extends InformerBehavior<Encryption.Command> {
         return patch.isEmpty();
     }
 
-    /** The next look repeats a write that has failed. */
+    /** The next run repeats a write that has failed. */
     private void write(String subresource, WriteRequest.PatchType type, ObjectNode patch) {
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, parts.node());
         WriteOptions options =
