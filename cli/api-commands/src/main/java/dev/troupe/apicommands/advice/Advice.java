@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.api.limits.LimitDefaults;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +32,9 @@ public final class Advice {
             StoredObject workload, JsonNode usage, PresentPods pods, List<StoredObject> limitRanges, Trial trial)
             throws InterruptedException {
         Advice advice = new Advice();
-        List<String> path = workload.kind().equals("CronJob")
-                ? List.of("spec", "jobTemplate", "spec", "template", "spec")
-                : List.of("spec", "template", "spec");
-        JsonNode pod = workload.tree().at('/' + String.join("/", path));
+        String podSpec =
+                workload.kind().equals("CronJob") ? "/spec/jobTemplate/spec/template/spec" : "/spec/template/spec";
+        JsonNode pod = workload.tree().at(podSpec);
         limitRanges.forEach(
                 range -> LimitDefaults.apply(range.view(), Json.object().set("spec", pod)));
         ResourceKey key = workload.key();
@@ -45,42 +42,33 @@ public final class Advice {
         usage.path("missing")
                 .forEach(node -> advice.comments.add("Node " + Json.text(node, "node")
                         + " is missing, so nothing is lowered: " + Json.text(node, "reason")));
-        List<String> changes = new ArrayList<>();
+        ObjectNode changes = Json.object();
         for (String list : List.of("initContainers", "containers")) {
-            List<String> entries = pod.path(list)
-                    .valueStream()
-                    .flatMap(each ->
-                            new ContainerAdvice(each, usage, pods, limitRanges, advice.comments).entry().stream())
-                    .toList();
-            if (!entries.isEmpty()) {
-                changes.add(list + ':');
-                changes.addAll(entries);
+            for (JsonNode container : pod.path(list)) {
+                new ContainerAdvice(container, usage, pods, limitRanges, advice.comments)
+                        .entry()
+                        .ifPresent(entry -> changes.withArray(list).add(entry));
             }
         }
         // With these, the API refuses the patch for another object.
-        List<String> identity = List.of(
-                "apiVersion: " + workload.apiVersion(),
-                "kind: " + workload.kind(),
-                "metadata: {name: \"" + key.name() + "\"}");
-        List<String> patch = new ArrayList<>(identity);
-        for (int depth = 0; depth < path.size(); depth++) {
-            patch.add("  ".repeat(depth) + path.get(depth) + ':');
-        }
-        changes.forEach(line -> patch.add("  ".repeat(path.size()) + line));
-        byte[] yaml = String.join("\n", patch).getBytes(StandardCharsets.UTF_8);
-        boolean advised = !changes.isEmpty() && !advice.isRefused(workload, yaml, trial);
+        ObjectNode identity =
+                Json.object().put("apiVersion", workload.apiVersion()).put("kind", workload.kind());
+        identity.putObject("metadata").put("name", key.name());
+        ObjectNode patch = identity.deepCopy();
+        patch.withObject(podSpec).setAll(changes);
+        boolean advised = !changes.isEmpty() && !advice.isRefused(workload, patch, trial);
         if (!advised) {
             advice.comments.add(changes.isEmpty() ? "No change is advised." : "The patch would fail, and is left out.");
         }
         List<String> lines = new ArrayList<>();
         advice.comments.forEach(comment -> lines.add("# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ")));
-        lines.addAll(advised ? patch : identity);
+        lines.addAll(PatchYaml.lines(advised ? patch : identity));
         return lines;
     }
 
     /** Rolls the patch out in a copy of the cluster, and adds comments on the result. */
-    private boolean isRefused(StoredObject workload, byte[] patch, Trial trial) throws InterruptedException {
-        ObjectNode manifest = ManifestDocument.parse("patch", patch).getFirst().object();
+    private boolean isRefused(StoredObject workload, ObjectNode patch, Trial trial) throws InterruptedException {
+        ObjectNode manifest = patch.deepCopy();
         Stream.of("paused", "suspend")
                 .filter(workload.view().path("spec")::has)
                 .forEach(field -> Json.child(manifest, "spec").put(field, false));

@@ -9,15 +9,12 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.DeathCause;
 import dev.troupe.protocol.usage.JavaOptions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The advice for one container of a workload. */
 final class ContainerAdvice {
@@ -59,7 +56,7 @@ final class ContainerAdvice {
     }
 
     /** Adds the comments, and returns the container's entry in the patch; none if nothing changes. */
-    List<String> entry() {
+    Optional<ObjectNode> entry() {
         Optional<HeapRemedy> remedy = HeapRemedy.of(jvm, memory.limit(), causes);
         boolean isMeasured = used.memoryBytes() > 0 || used.oomKills() > 0;
         comments.add("Container " + name
@@ -67,7 +64,7 @@ final class ContainerAdvice {
                         ? " was measured for " + extent(used.measured())
                         : " was not measured in the last 7 days."));
         if (!isMeasured && remedy.isEmpty() && causes.isEmpty()) {
-            return List.of();
+            return Optional.empty();
         }
         Sizing newCpu = bounded(advisedCpu(), "cpu", Quantity::milliValue, 1);
         Sizing wanted =
@@ -76,23 +73,14 @@ final class ContainerAdvice {
         table(newCpu, newMemory);
         remedy.ifPresent(each -> changeHeap(each.within(newMemory.limit(), jvm)));
         explainOtherCauses();
-        List<String> entry = new ArrayList<>();
-        for (String part : List.of("requests", "limits")) {
-            String values = Stream.concat(
-                            changed(part, "cpu", cpu, newCpu, CORES), changed(part, "memory", memory, newMemory, BYTES))
-                    .collect(Collectors.joining(", "));
-            if (!values.isEmpty()) {
-                entry.add("    " + part + ": {" + values + '}');
-            }
+        ObjectNode changes = Json.object();
+        putResource(changes, "cpu", cpu, newCpu, CORES);
+        putResource(changes, "memory", memory, newMemory, BYTES);
+        changes.setAll(edits);
+        if (changes.isEmpty()) {
+            return Optional.empty();
         }
-        if (!entry.isEmpty()) {
-            entry.addFirst("  resources:");
-        }
-        edits.forEachEntry((field, value) -> entry.add("  " + field + ": " + value));
-        if (!entry.isEmpty()) {
-            entry.addFirst("- name: \"" + name + '"');
-        }
-        return entry;
+        return Optional.of(Json.object().put("name", name).setAll(changes));
     }
 
     /** A JVM that collects all the time is throttled too, and needs no more CPU once its heap is large enough. */
@@ -202,11 +190,15 @@ final class ContainerAdvice {
     }
 
     /** A new limit comes with its request, because it would replace a request that is only a default. */
-    private static Stream<String> changed(
-            String part, String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit) {
-        boolean limit = part.equals("limits");
-        boolean same = limit ? advised.limit() == present.limit() : advised.equals(present);
-        Quantity value = unit.apply(limit ? advised.limit() : advised.request());
-        return same ? Stream.empty() : Stream.of(resource + ": \"" + value + '"');
+    private static void putResource(
+            ObjectNode changes, String resource, Sizing present, Sizing advised, LongFunction<Quantity> unit) {
+        if (!advised.equals(present)) {
+            changes.withObject("/resources/requests")
+                    .put(resource, unit.apply(advised.request()).toString());
+        }
+        if (advised.limit() != present.limit()) {
+            changes.withObject("/resources/limits")
+                    .put(resource, unit.apply(advised.limit()).toString());
+        }
     }
 }
