@@ -23,6 +23,7 @@ import dev.troupe.apicommands.command.RegistryCommand;
 import dev.troupe.apicommands.command.ReplayCommand;
 import dev.troupe.apicommands.command.StatusCommand;
 import dev.troupe.apicommands.command.SupportBundleCommand;
+import dev.troupe.apicommands.command.ThisMachine;
 import dev.troupe.apicommands.command.TokenCommand;
 import dev.troupe.apicommands.command.UiCommand;
 import dev.troupe.apicommands.command.UndoCommand;
@@ -86,17 +87,10 @@ public final class ClientMain {
                         String name = parent.getCommandSpec().qualifiedName()
                                 + ' '
                                 + unknown.getUnmatched().getFirst();
-                        return CommandRunner.failed(refusal(name), parent.getErr());
+                        return CommandRunner.failed(ThisMachine.refusal(name), parent.getErr());
                     }
                     return usual.handleParseException(wrong, all);
                 })
                 .execute(arguments);
-    }
-
-    /** The error for a command that the client does not have. */
-    public static IllegalStateException refusal(String command) {
-        return new IllegalStateException(
-                command
-                        + " needs the programs of a node, or is misspelt. This is only the client: troupe --help lists its commands, and the full package of Troupe has the others");
     }
 }

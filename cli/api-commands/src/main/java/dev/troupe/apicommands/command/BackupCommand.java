@@ -1,6 +1,5 @@
 package dev.troupe.apicommands.command;
 
-import dev.troupe.apicommands.ClientMain;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.SecretKeysFile;
@@ -45,7 +44,7 @@ public final class BackupCommand implements Callable<Integer> {
         if (file.toString().matches("list|verify|key|volumes|import-volume")
                 && ThisMachine.find().isEmpty()) {
             // The full program has these subcommands. A backup under such a name would look like their success.
-            throw ClientMain.refusal("troupe backup " + file);
+            throw ThisMachine.refusal("troupe backup " + file);
         }
         Path target = file.toAbsolutePath();
         Path keys = SecretKeysFile.of(target);

@@ -30,6 +30,13 @@ public interface ThisMachine {
         return find().orElseThrow();
     }
 
+    /** Returns the error for a command that the client alone does not have. */
+    static IllegalStateException refusal(String command) {
+        return new IllegalStateException(command
+                + " needs the programs of a node, or is misspelt. This is only the client: troupe --help lists its commands,"
+                + " and the full package of Troupe has the others");
+    }
+
     /**
      * A local cluster.
      *
