@@ -20,7 +20,6 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,7 +125,7 @@ public final class FakeHistory implements ClusterHistory {
 
     @Override
     public CompactionStatus compaction() {
-        return new CompactionStatus(3, 2, 10, Instant.parse("2026-11-25T15:00:00Z"), 8, 4096, Duration.ofDays(7));
+        return new CompactionStatus(3, 2, 10, "2026-11-25T15:00:00Z", 8, 4096, 604_800);
     }
 
     @Override

@@ -14,18 +14,14 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
-import dev.troupe.protocol.history.CompactionResult;
-import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
-import dev.troupe.protocol.history.VerificationResult;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -70,12 +66,10 @@ public final class HistoryHandler {
             case "get diff" -> parts.lines(requestContext, out -> difference(query, visible, out));
             case "get verify" -> parts.lines(requestContext, this::verify);
             case "get members" -> parts.lines(requestContext, this::members);
-            case "get compaction" -> parts.lines(requestContext, out -> line(out, status(history.compaction())));
+            case "get compaction" -> parts.lines(requestContext, out -> line(out, history.compaction()));
             case "post compaction" -> parts.lines(requestContext, out -> compact(query, out));
             case "get space" ->
-                parts.lines(
-                        requestContext,
-                        out -> line(out, Json.toTree(history.space().report())));
+                parts.lines(requestContext, out -> line(out, history.space().report()));
             case "post space" -> parts.lines(requestContext, out -> drop(query, out));
             case "get secret-keys" -> parts.lines(requestContext, this::secretKeys);
             case "post secret-keys" ->
@@ -171,29 +165,14 @@ public final class HistoryHandler {
 
     /** Writes differences as they are found, and a last line with {@code "verified"} that describes the scope. */
     private void verify(OutputStream out) {
-        VerificationResult verdict = history.verify(difference -> line(
-                out,
-                Json.object()
-                        .put("object", difference.object())
-                        .put("revision", difference.revision())
-                        .put("what", difference.what())));
-        line(
-                out,
-                Json.object()
-                        .put("verified", verdict.revision())
-                        .put("live", verdict.liveRevision())
-                        .put("rows", verdict.rows())
-                        .put("objects", verdict.objects())
-                        .put("members", verdict.members())
-                        .put("differences", verdict.differences()));
+        line(out, history.verify(difference -> line(out, difference)));
     }
 
     private void compact(Query query, OutputStream out) {
         if (!query.has("before")) {
             throw ApiException.badRequest("before: must specify the revision or time up to which history is compacted");
         }
-        CompactionResult result = history.compact(history.revisionAt(parts.moment(query, "before")));
-        line(out, Json.object().put("compacted", result.compacted()).put("deleted", result.deleted()));
+        line(out, history.compact(history.revisionAt(parts.moment(query, "before"))));
     }
 
     private void drop(Query query, OutputStream out) {
@@ -211,18 +190,6 @@ public final class HistoryHandler {
     private void secretKeys(OutputStream out) {
         history.secretKeys()
                 .forEach((id, key) -> line(out, Json.object().put("id", id).put("key", key)));
-    }
-
-    private static ObjectNode status(CompactionStatus status) {
-        ObjectNode line = Json.object()
-                .put("head", status.head())
-                .put("compacted", status.compacted())
-                .put("swept", status.swept())
-                .put("rows", status.rows())
-                .put("bytes", status.bytes())
-                .put("retentionSeconds", status.retention().toSeconds());
-        Instant at = status.compactedAt();
-        return at == null ? line : line.put("compactedAt", at.toString());
     }
 
     /** The last revision before a point in time. */

@@ -24,6 +24,15 @@ public final class LineResponse {
         line(out, Json.write(line));
     }
 
+    /** Writes a record as one line. */
+    public static void line(OutputStream out, Record line) {
+        try {
+            line(out, Json.mapper().writeValueAsBytes(line));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Sends the head and all lines so far. Unlike a flush, it fails if the client is gone although nothing is new. */
     public static void touch(OutputStream out) throws IOException {
         if (out instanceof StreamingResponse response) {

@@ -91,10 +91,10 @@ final class Compactor {
                     extent.compacted(),
                     row.getLong(1),
                     extent.head(),
-                    at == null ? null : at.toInstant(),
+                    at == null ? null : at.toInstant().toString(),
                     rows,
                     row.getLong(3),
-                    retention);
+                    retention.toSeconds());
         });
         return status[0];
     }

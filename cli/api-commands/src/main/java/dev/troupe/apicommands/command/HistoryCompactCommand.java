@@ -1,7 +1,10 @@
 package dev.troupe.apicommands.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
 import dev.troupe.apicommands.history.HistoryClient;
+import dev.troupe.protocol.history.CompactionResult;
+import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.util.Map;
@@ -48,9 +51,10 @@ public final class HistoryCompactCommand implements Callable<Integer> {
         try (HistoryClient client =
                 new HistoryClient(cluster.after(history.cluster()).credentials())) {
             String moment = typed == null ? retention(client) : typed.value();
-            JsonNode result = client.document("POST", "compaction", Map.of("before", moment));
-            System.out.println(result.path("deleted").asLong() + " rows were deleted; history begins at revision "
-                    + result.path("compacted").asLong());
+            JsonNode answer = client.document("POST", "compaction", Map.of("before", moment));
+            CompactionResult result = Json.as(answer, CompactionResult.class);
+            System.out.println(
+                    result.deleted() + " rows were deleted; history begins at revision " + result.compacted());
         }
         return 0;
     }
@@ -74,6 +78,6 @@ public final class HistoryCompactCommand implements Callable<Integer> {
 
     private static String retention(HistoryClient client) throws IOException {
         JsonNode status = client.document("GET", "compaction", Map.of());
-        return status.path("retentionSeconds").asLong() + "s";
+        return Json.as(status, CompactionStatus.class).retentionSeconds() + "s";
     }
 }

@@ -1,16 +1,16 @@
 package dev.troupe.apicommands.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.SpaceStatus;
+import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.SpaceReport;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,8 @@ public final class HistoryStatusCommand implements Callable<Integer> {
             if (space != null) {
                 status.set("space", Json.toTree(space));
             }
-            System.out.println(format.equals("json") ? status.toString() : text(status));
+            System.out.println(
+                    format.equals("json") ? status.toString() : text(Json.as(status, CompactionStatus.class)));
             if (!format.equals("json") && space != null) {
                 SpaceStatus.lines(space).forEach(System.out::println);
             }
@@ -48,18 +49,11 @@ public final class HistoryStatusCommand implements Callable<Integer> {
         return 0;
     }
 
-    static String text(JsonNode status) {
-        long compacted = status.path("compacted").asLong();
-        long swept = status.path("swept").asLong();
-        return "revisions  " + compacted + " to " + status.path("head").asLong()
-                + (swept < compacted ? "; compaction is at " + swept : "")
-                + "%ncompacted  ".formatted()
-                + (status.has("compactedAt") ? status.path("compactedAt").asText() : "never")
-                + "%nretention  ".formatted()
-                + Duration.ofSeconds(status.path("retentionSeconds").asLong()).toHours() + " h"
-                + "%njournal    %d rows, %.1f MiB"
-                        .formatted(
-                                status.path("rows").asLong(),
-                                status.path("bytes").asLong() / BYTES_PER_MIB);
+    static String text(CompactionStatus status) {
+        return "revisions  " + status.compacted() + " to " + status.head()
+                + (status.swept() < status.compacted() ? "; compaction is at " + status.swept() : "")
+                + "%ncompacted  %s".formatted(Objects.requireNonNullElse(status.compactedAt(), "never"))
+                + "%nretention  %s h".formatted(status.retention().toHours())
+                + "%njournal    %d rows, %.1f MiB".formatted(status.rows(), status.bytes() / BYTES_PER_MIB);
     }
 }

@@ -1,11 +1,14 @@
 package dev.troupe.apicommands.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
 import dev.troupe.apicommands.history.ChangePrinter;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.apicommands.history.StatePrinter;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.VerificationError;
+import dev.troupe.protocol.history.VerificationResult;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.util.Map;
@@ -92,9 +95,9 @@ public final class ReplayCommand implements Callable<Integer> {
             if (format.equals("json")) {
                 System.out.println(line);
             } else if (!line.has("verified")) {
-                System.out.println(TerminalText.line(line.path("object").asText() + ", revision "
-                        + line.path("revision").asLong() + ": "
-                        + line.path("what").asText()));
+                VerificationError error = Json.as(line, VerificationError.class);
+                System.out.println(
+                        TerminalText.line(error.object() + ", revision " + error.revision() + ": " + error.what()));
             }
             verdict.set(line);
         });
@@ -102,13 +105,11 @@ public final class ReplayCommand implements Callable<Integer> {
         if (last == null || !last.has("verified")) {
             throw new IOException("the cluster ended the verification without a result");
         }
-        int members = last.path("members").asInt();
-        long differences = last.path("differences").asLong();
-        System.err.println(last.path("rows").asLong() + " rows up to revision "
-                + last.path("verified").asLong() + " and "
-                + last.path("objects").asLong()
-                + " live objects at revision " + last.path("live").asLong()
-                + (members > 1 ? ", on " + members + " members: " : ": ")
+        VerificationResult result = Json.as(last, VerificationResult.class);
+        long differences = result.differences();
+        System.err.println(result.rows() + " rows up to revision " + result.revision() + " and " + result.objects()
+                + " live objects at revision " + result.liveRevision()
+                + (result.members() > 1 ? ", on " + result.members() + " members: " : ": ")
                 + (differences == 0 ? "no differences" : differences + " differences"));
         return differences == 0 ? 0 : DIFFERENT;
     }

@@ -1,7 +1,7 @@
 package dev.troupe.protocol.history;
 
 /**
- * The result of a compaction run.
+ * The result of a compaction run, and the answer of {@code POST /troupe/compaction}.
  *
  * @param compacted the oldest revision whose state is available after the run
  * @param deleted the number of deleted rows
