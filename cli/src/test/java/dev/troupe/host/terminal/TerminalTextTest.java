@@ -57,7 +57,7 @@ class TerminalTextTest {
     @Test
     void aChangeStaysInItsLine() {
         ObjectNode event = Json.object().put("user", WRITTEN).put("name", WRITTEN);
-        event.putArray("facts").add(WRITTEN);
+        event.put("change", "changed").putArray("facts").add(WRITTEN);
         event.putObject("patch").put(WRITTEN, WRITTEN);
         event.putArray("fields").addObject().put("path", WRITTEN).put("after", WRITTEN);
         event.putObject("status").put("phase", WRITTEN);

@@ -3,8 +3,8 @@ package dev.troupe.history.blame;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.troupe.history.query.FieldChange;
 import dev.troupe.history.query.SecretContent;
+import dev.troupe.protocol.history.FieldChange;
 import java.util.function.Consumer;
 
 /** Writes an object as lines of YAML, each with its field, its author and the value before. */

@@ -18,8 +18,6 @@ public final class ChangeJson {
     /** Replaces a changed secret value. */
     public static final String HIDDEN = "(changed)";
 
-    static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-
     private ChangeJson() {}
 
     public static ObjectNode of(JournalEntry entry) {

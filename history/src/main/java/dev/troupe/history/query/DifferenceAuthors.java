@@ -1,11 +1,10 @@
 package dev.troupe.history.query;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.FieldChange;
+import dev.troupe.protocol.history.ObjectDifference;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -27,7 +26,6 @@ final class DifferenceAuthors {
     static final int OBJECT_ROWS = 1_000;
     private static final int ALL_ROWS = 50_000;
     private static final long ALL_BYTES = 256L * 1024 * 1024;
-    private static final String UNKNOWN = "unknown";
 
     private final long from;
     private final Predicate<JournalEntry> visible;
@@ -45,18 +43,17 @@ final class DifferenceAuthors {
      *
      * @param onlyPeople whether to leave out the objects and fields that no person has changed
      */
-    static List<ObjectNode> addTo(
-            List<ObjectNode> lines,
+    static List<ObjectDifference> addTo(
+            List<ObjectDifference> lines,
             ClusterHistory history,
             VisiblePast visible,
             long from,
             long to,
             boolean onlyPeople) {
         DifferenceAuthors authors = new DifferenceAuthors(Math.min(from, to), visible::shows);
-        for (ObjectNode line : lines) {
-            ResourceKey key =
-                    new ResourceKey(Json.text(line, "resource"), Json.text(line, "namespace"), Json.text(line, "name"));
-            authors.differences.put(key, new Difference(line, from <= to ? "removed" : "added"));
+        String deleted = from <= to ? ObjectDifference.REMOVED : ObjectDifference.ADDED;
+        for (ObjectDifference line : lines) {
+            authors.differences.put(line.key(), new Difference(line, deleted));
         }
         Iterable<ResourceKey> withinLimits = () -> authors.differences.keySet().stream()
                 .takeWhile(_ -> authors.hasRoom())
@@ -88,7 +85,7 @@ final class DifferenceAuthors {
 
     /** One object that differs, and what its rows have told so far. */
     private static final class Difference {
-        private final ObjectNode line;
+        private final ObjectDifference line;
         private final boolean isChanged;
         private final boolean isDeleted;
         private final Set<String> people = new LinkedHashSet<>();
@@ -99,10 +96,10 @@ final class DifferenceAuthors {
         private boolean isComplete;
 
         /** @param deleted the kind of change of an object that only the earlier state has */
-        Difference(ObjectNode line, String deleted) {
+        Difference(ObjectDifference line, String deleted) {
             this.line = line;
-            this.isChanged = line.has("fields");
-            this.isDeleted = Json.text(line, "change").equals(deleted);
+            this.isChanged = line.change().equals(ObjectDifference.CHANGED);
+            this.isDeleted = line.change().equals(deleted);
         }
 
         /** Takes the next older row, and returns whether it needs another. */
@@ -129,8 +126,8 @@ final class DifferenceAuthors {
             List<FieldChange> changes = FieldChange.between(
                     Json.readStored(before.object().body()),
                     Json.readStored(byPerson.object().body()));
-            for (JsonNode field : line.path("fields")) {
-                String path = Json.text(field, "path");
+            for (FieldChange field : line.fields()) {
+                String path = field.path();
                 // A new object of the same name lacks the status, but nobody has declared that.
                 boolean isDerived = byPerson.type() == ChangeType.CREATED && contains("status", path);
                 if (!isDerived
@@ -146,18 +143,17 @@ final class DifferenceAuthors {
             return path.equals(outer) || path.startsWith(outer + '.') || path.startsWith(outer + '[');
         }
 
-        ObjectNode line(boolean onlyPeople) {
+        ObjectDifference line(boolean onlyPeople) {
             String other = others.stream()
                     .min(Comparator.naturalOrder())
                     .filter(_ -> isComplete)
                     .map(Origin::text)
-                    .orElse(UNKNOWN);
-            line.put("origin", people.isEmpty() ? other : Origin.PERSON.text());
-            people.forEach(line.putArray("people")::add);
-            if (onlyPeople && isComplete && line.get("fields") instanceof ArrayNode fields) {
-                fields.removeIf(field -> !theirPaths.contains(Json.text(field, "path")));
+                    .orElse(ObjectDifference.UNKNOWN_ORIGIN);
+            List<FieldChange> shown = new ArrayList<>(line.fields());
+            if (onlyPeople && isComplete) {
+                shown.removeIf(field -> !theirPaths.contains(field.path()));
             }
-            return line;
+            return line.withAuthors(people.isEmpty() ? other : Origin.PERSON.text(), List.copyOf(people), shown);
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.ObjectDifference;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
@@ -117,10 +118,11 @@ public final class HistoryHandler {
         visible.listing(selection);
         Predicate<ResourceKey> selected = selection.and(
                 key -> !selection.resources().isEmpty() || !key.resource().equals(Resources.EVENTS));
-        List<ObjectNode> changes = new StateDifference(
+        List<ObjectDifference> changes = new StateDifference(
                         history, (key, revision) -> selected.test(key) && visible.shows(key, revision))
                 .between(from, to);
-        List<ObjectNode> shown = DifferenceAuthors.addTo(changes, history, visible, from, to, query.flag("people"));
+        List<ObjectDifference> shown =
+                DifferenceAuthors.addTo(changes, history, visible, from, to, query.flag("people"));
         ObjectNode head = head(extent, query).put("from", from).put("to", to);
         line(out, parts.withMissing(head, Math.min(from, to), Math.max(from, to), selection.resources()));
         shown.forEach(change -> line(out, change));

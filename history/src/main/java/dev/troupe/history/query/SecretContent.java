@@ -3,6 +3,7 @@ package dev.troupe.history.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.troupe.protocol.history.FieldChange;
 import java.util.List;
 import java.util.Map;
 

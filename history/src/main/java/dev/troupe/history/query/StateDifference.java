@@ -1,11 +1,14 @@
 package dev.troupe.history.query;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import static dev.troupe.protocol.history.ObjectDifference.ADDED;
+import static dev.troupe.protocol.history.ObjectDifference.CHANGED;
+import static dev.troupe.protocol.history.ObjectDifference.REMOVED;
+
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.FieldChange;
+import dev.troupe.protocol.history.ObjectDifference;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,26 +36,28 @@ final class StateDifference {
     }
 
     /** A line for each object that differs, sorted by keys. */
-    List<ObjectNode> between(long from, long to) {
+    List<ObjectDifference> between(long from, long to) {
         Map<ResourceKey, Long> before = new HashMap<>();
         read(from, object -> before.put(object.key(), object.revision()));
-        Map<ResourceKey, ObjectNode> lines = new TreeMap<>();
+        Map<ResourceKey, ObjectDifference> lines = new TreeMap<>();
         Map<ResourceKey, StoredObject> changed = new HashMap<>();
         read(to, object -> {
             Long revision = before.remove(object.key());
             if (revision == null) {
-                lines.put(object.key(), line("added", object.key()).put("after", object.revision()));
+                lines.put(object.key(), ObjectDifference.of(ADDED, object.key(), null, object.revision(), List.of()));
             } else if (revision != object.revision()) {
                 changed.put(object.key(), object);
             }
         });
-        before.forEach((key, revision) -> lines.put(key, line("removed", key).put("before", revision)));
+        before.forEach((key, revision) -> lines.put(key, ObjectDifference.of(REMOVED, key, revision, null, List.of())));
         if (!changed.isEmpty()) {
             read(from, old -> {
                 StoredObject current = changed.get(old.key());
                 List<FieldChange> fields = current == null ? List.of() : fields(old, current);
                 if (current != null && !fields.isEmpty()) {
-                    lines.put(old.key(), changed(old, current, fields));
+                    lines.put(
+                            old.key(),
+                            ObjectDifference.of(CHANGED, old.key(), old.revision(), current.revision(), fields));
                 }
             });
         }
@@ -74,21 +79,5 @@ final class StateDifference {
                         .map(field -> SecretContent.isAt(field.path()) ? field.hidden(HIDDEN) : field)
                         .toList()
                 : fields;
-    }
-
-    private static ObjectNode changed(StoredObject before, StoredObject after, List<FieldChange> fields) {
-        ObjectNode line = line("changed", before.key()).put("before", before.revision());
-        line.put("after", after.revision());
-        ArrayNode list = line.putArray("fields");
-        fields.forEach(field -> list.add(field.json()));
-        return line;
-    }
-
-    private static ObjectNode line(String change, ResourceKey key) {
-        return Json.object()
-                .put("change", change)
-                .put("resource", key.resource())
-                .put("namespace", key.namespace())
-                .put("name", key.name());
     }
 }

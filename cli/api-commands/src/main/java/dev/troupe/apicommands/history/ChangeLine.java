@@ -2,6 +2,7 @@ package dev.troupe.apicommands.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,11 +70,11 @@ public final class ChangeLine {
 
     /** An object as {@code deployments.apps/default/web}. */
     static String object(JsonNode event) {
-        String namespace = event.path("namespace").asText();
-        return event.path("resource").asText()
-                + '/'
-                + (namespace.isEmpty() ? "" : namespace + '/')
-                + event.path("name").asText();
+        return object(Json.text(event, "resource"), Json.text(event, "namespace"), Json.text(event, "name"));
+    }
+
+    static String object(String resource, String namespace, String name) {
+        return resource + '/' + (namespace.isEmpty() ? "" : namespace + '/') + name;
     }
 
     /** The changes of a merge patch, as {@code spec.replicas=3}; internal fields are left out. */

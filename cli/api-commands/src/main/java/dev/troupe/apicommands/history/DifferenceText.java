@@ -1,9 +1,10 @@
 package dev.troupe.apicommands.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
-import java.util.List;
+import dev.troupe.protocol.history.FieldChange;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.ObjectDifference;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public final class DifferenceText {
     private int removed;
     private int changed;
 
+    /** Counts the kinds of change that only a later release knows. */
+    private int others;
+
     public DifferenceText() {
         this(false);
     }
@@ -30,46 +34,52 @@ public final class DifferenceText {
         this.namesPeople = namesPeople;
     }
 
-    /** @param line a line of {@code /troupe/diff} */
-    public String add(JsonNode line) {
-        String object = TerminalText.line(ChangeLine.object(line) + (namesPeople ? authors(line) : ""));
-        return switch (line.path("change").asText()) {
-            case "added" -> {
+    /** @param json a line of {@code /troupe/diff} */
+    public String add(JsonNode json) {
+        ObjectDifference line = HistoryJson.read(json, ObjectDifference.class);
+        String name = ChangeLine.object(line.resource(), line.namespace(), line.name());
+        String object = TerminalText.line(name + (namesPeople ? authors(line) : ""));
+        return switch (line.change()) {
+            case ObjectDifference.ADDED -> {
                 added++;
                 yield "+ " + object;
             }
-            case "removed" -> {
+            case ObjectDifference.REMOVED -> {
                 removed++;
                 yield "- " + object;
             }
-            default -> {
+            case ObjectDifference.CHANGED -> {
                 changed++;
                 StringJoiner lines = new StringJoiner("\n    ", "~ " + object + "\n    ", "");
-                line.path("fields").forEach(field -> lines.add(TerminalText.line(field(field))));
+                line.fields().forEach(field -> lines.add(TerminalText.line(field(field))));
                 yield lines.toString();
+            }
+            default -> {
+                others++;
+                yield TerminalText.line(line.change()) + ' ' + object;
             }
         };
     }
 
-    private static String authors(JsonNode line) {
-        List<String> people = Json.texts(line.path("people"));
-        if (!people.isEmpty()) {
-            return "  (by " + String.join(", ", people) + ')';
+    private static String authors(ObjectDifference line) {
+        if (!line.people().isEmpty()) {
+            return "  (by " + String.join(", ", line.people()) + ')';
         }
-        return Json.text(line, "origin").equals("unknown") ? "  (too many changes to say by whom)" : "";
+        return line.origin().equals(ObjectDifference.UNKNOWN_ORIGIN) ? "  (too many changes to say by whom)" : "";
     }
 
     /** How many objects differ. */
     public String summary() {
-        return added + removed + changed == 0
+        return added + removed + changed + others == 0
                 ? "no differences"
-                : added + " added, " + removed + " removed, " + changed + " changed";
+                : added + " added, " + removed + " removed, " + changed + " changed"
+                        + (others == 0 ? "" : ", " + others + " other");
     }
 
-    private static String field(JsonNode field) {
-        String path = field.path("path").asText();
-        JsonNode before = field.get("before");
-        JsonNode after = field.get("after");
+    static String field(FieldChange field) {
+        String path = field.path();
+        JsonNode before = field.before();
+        JsonNode after = field.after();
         if (before == null) {
             return "+ " + path + ": " + value(after);
         }

@@ -51,7 +51,7 @@ public final class UndoCall {
             throw new IOException(failure);
         }
         for (JsonNode step : planned.path("steps")) {
-            ((ObjectNode) step).setAll(results.getOrDefault(UndoText.name(step), Json.object()));
+            ((ObjectNode) step).setAll(results.getOrDefault(ChangeLine.object(step), Json.object()));
         }
         planned.putArray("results").addAll(results.values());
         return planned.put("written", true).put("interrupted", failure);
@@ -64,7 +64,7 @@ public final class UndoCall {
             planned = plan;
             writing.accept(plan);
         } else if (line.get("result") instanceof ObjectNode result) {
-            results.put(UndoText.name(result), result);
+            results.put(ChangeLine.object(result), result);
         } else if (line.get("report") instanceof ObjectNode last) {
             report = last;
         } else if (line.has("error")) {

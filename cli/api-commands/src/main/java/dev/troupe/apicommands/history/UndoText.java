@@ -1,8 +1,10 @@
 package dev.troupe.apicommands.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.FieldChange;
+import dev.troupe.protocol.history.HistoryJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +40,12 @@ public final class UndoText {
             String about = action.equals("revert")
                     ? "replaces data"
                     : "undoes " + String.join(", ", Json.texts(step.path("users")));
-            lines.add(SIGNS.getOrDefault(action, action + ' ') + name(step) + "  (" + about + ')');
+            lines.add(SIGNS.getOrDefault(action, action + ' ') + ChangeLine.object(step) + "  (" + about + ')');
             if (!step.path("fields").isEmpty()) {
-                ObjectNode change = Json.object().put("change", "changed").set("fields", step.path("fields"));
-                new DifferenceText().add(change).lines().skip(1).forEach(lines::add);
+                for (JsonNode field : step.path("fields")) {
+                    lines.add(INDENT
+                            + TerminalText.line(DifferenceText.field(HistoryJson.read(field, FieldChange.class))));
+                }
             } else if (action.equals("update")) {
                 lines.add(INDENT + "only the record of who has applied its fields");
             }
@@ -79,14 +83,6 @@ public final class UndoText {
 
     private static String labelled(JsonNode entry, String field) {
         String type = Json.text(entry, field);
-        return LABELS.getOrDefault(type, type) + ": " + name(entry) + ": " + Json.text(entry, "message");
-    }
-
-    static String name(JsonNode entry) {
-        String namespace = Json.text(entry, "namespace");
-        return Json.text(entry, "resource")
-                + '/'
-                + (namespace.isEmpty() ? "" : namespace + '/')
-                + Json.text(entry, "name");
+        return LABELS.getOrDefault(type, type) + ": " + ChangeLine.object(entry) + ": " + Json.text(entry, "message");
     }
 }

@@ -24,6 +24,20 @@ class DifferenceTextTest {
     }
 
     @Test
+    void nullIsAValueAndAnAbsentSideIsNone() {
+        assertThat(text.add(Json.read("""
+                {"change":"changed","resource":"nodes","name":"n","fields":[
+                 {"path":"a","before":null,"after":1.5},{"path":"b","after":null}]}"""))).isEqualTo("~ nodes/n\n    a: null → 1.5\n    + b: null");
+    }
+
+    @Test
+    void aChangeOfALaterReleaseIsNotTakenForAKnownOne() {
+        assertThat(text.add(Json.read("""
+                {"change":"renamed","resource":"nodes","name":"n","formerName":"m"}"""))).isEqualTo("renamed nodes/n");
+        assertThat(text.summary()).isEqualTo("0 added, 0 removed, 0 changed, 1 other");
+    }
+
+    @Test
     void countsWhatDiffers() {
         assertThat(text.summary()).isEqualTo("no differences");
         assertThat(text.add(Json.read("{\"change\":\"added\",\"resource\":\"nodes\",\"name\":\"node-1\"}")))

@@ -1,4 +1,4 @@
-package dev.troupe.history.query;
+package dev.troupe.protocol.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

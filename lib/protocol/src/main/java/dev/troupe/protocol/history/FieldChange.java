@@ -1,5 +1,6 @@
-package dev.troupe.history.query;
+package dev.troupe.protocol.history;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param before its value in the first version, null if it is absent there
  * @param after its value in the second version, null if it is absent there
  */
+@JsonInclude(JsonInclude.Include.NON_NULL)
 public record FieldChange(
         String path, @Nullable JsonNode before, @Nullable JsonNode after) {
 
@@ -30,33 +32,22 @@ public record FieldChange(
             "metadata.managedFields",
             "metadata.resourceVersion",
             "metadata.generation",
-            "metadata.annotations[" + ChangeJson.LAST_APPLIED + ']');
+            "metadata.annotations[kubectl.kubernetes.io/last-applied-configuration]");
 
     /** The fields that identify the elements of lists, the most telling first. */
     private static final List<String> NAMES = List.of("name", "type", "key");
 
     /** All differences, in the order of the fields. */
-    static List<FieldChange> between(JsonNode before, JsonNode after) {
+    public static List<FieldChange> between(JsonNode before, JsonNode after) {
         List<FieldChange> changes = new ArrayList<>();
         collect("", before, after, changes);
         return changes;
     }
 
     /** The same change without its values. */
-    FieldChange hidden(String text) {
+    public FieldChange hidden(String text) {
         JsonNode shown = Json.mapper().getNodeFactory().textNode(text);
         return new FieldChange(path, before == null ? null : shown, after == null ? null : shown);
-    }
-
-    ObjectNode json() {
-        ObjectNode json = Json.object().put("path", path);
-        if (before != null) {
-            json.set("before", before);
-        }
-        if (after != null) {
-            json.set("after", after);
-        }
-        return json;
     }
 
     private static void collect(
