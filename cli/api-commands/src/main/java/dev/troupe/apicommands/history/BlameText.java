@@ -97,11 +97,14 @@ public record BlameText(ZoneId zone) {
         JsonNode end = head.get("searchEnded");
         if (end != null) {
             long revision = end.path("revision").asLong();
-            notes.add("lines with ^ were set at revision " + revision + " or earlier: "
-                    + (Json.text(end, "reason").equals("limit")
-                            ? "only the last " + head.path("changes").asLong() + " changes were searched; --at "
-                                    + revision + " searches further"
-                            : "older history has been compacted"));
+            String reason = switch (Json.text(end, "reason")) {
+                case "limit" ->
+                    "only the last " + head.path("changes").asLong() + " changes were searched; --at " + revision
+                            + " searches further";
+                case "compacted" -> "older history has been compacted";
+                default -> "the search ended there (" + TerminalText.line(Json.text(end, "reason")) + ')';
+            };
+            notes.add("lines with ^ were set at revision " + revision + " or earlier: " + reason);
         }
         return notes;
     }

@@ -35,4 +35,13 @@ class BlameTextTest {
                         "lines with ^ were set at revision 7 or earlier: only the last 2000 changes were searched;"
                                 + " --at 7 searches further");
     }
+
+    @Test
+    void aReasonOfALaterReleaseIsNotTakenForCompaction() {
+        String head = "{\"searchEnded\":{\"revision\":7,\"reason\":\"%s\"}}";
+        assertThat(text.notes(Json.read(head.formatted("compacted"))).getLast())
+                .endsWith("older history has been compacted");
+        assertThat(text.notes(Json.read(head.formatted("timeout"))).getLast())
+                .endsWith("the search ended there (timeout)");
+    }
 }
