@@ -50,7 +50,7 @@ public final class LogExport {
 
     public void write(Collection<LoggedPod> pods, OutputStream out) throws IOException {
         for (LoggedPod pod : pods) {
-            line(out, Json.object().set("log", pod.json()));
+            line(out, Json.object().set("log", Json.toTree(pod)));
             Optional<String> gap = write(pod, out);
             if (gap.isPresent()) {
                 missing.accept(gap.get());

@@ -1,8 +1,5 @@
 package dev.troupe.history.logs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.PodWorkload;
@@ -11,7 +8,7 @@ import dev.troupe.protocol.pod.MirrorPods;
 import java.util.List;
 
 /**
- * A pod whose logs are in a recording.
+ * A pod whose logs are in a recording. Recordings store this record as JSON, so its fields must keep their names.
  *
  * @param uid as its node knows it
  * @param owners its workloads, as in {@code deployments.apps/web}
@@ -24,26 +21,6 @@ public record LoggedPod(String namespace, String name, String uid, String node, 
                 MirrorPods.uidOnNode(pod),
                 pod.header().nodeName(),
                 PodWorkload.owners(pod.header()));
-    }
-
-    /** Reads the result of {@link #json}. */
-    public static LoggedPod read(JsonNode json) {
-        return new LoggedPod(
-                Json.text(json, "namespace"),
-                Json.text(json, "name"),
-                Json.text(json, "uid"),
-                Json.text(json, "node"),
-                Json.texts(json.path("owners")));
-    }
-
-    ObjectNode json() {
-        ObjectNode json = Json.object()
-                .put("namespace", namespace)
-                .put("name", name)
-                .put("uid", uid)
-                .put("node", node);
-        owners.forEach(json.putArray("owners")::add);
-        return json;
     }
 
     /** Whether a search asks for its logs. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.history.logs.LoggedPod;
 import dev.troupe.history.usage.UsageSeries;
+import dev.troupe.protocol.history.HistoryJson;
 import dev.troupe.protocol.history.RecordingHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public final class Recording {
         if (line.has("ordering")) {
             history.add(line.path("ordering").asLong(), Json.text(line, "text").getBytes(StandardCharsets.UTF_8));
         } else if (line.has("log")) {
-            logs.beginPod(LoggedPod.read(line.path("log")));
+            logs.beginPod(HistoryJson.read(line.path("log"), LoggedPod.class));
         } else if (line.has("line")) {
             logs.addLine(line);
         } else if (line.has("notice")) {

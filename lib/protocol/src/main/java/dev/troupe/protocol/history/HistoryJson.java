@@ -22,8 +22,11 @@ public final class HistoryJson {
 
     private HistoryJson() {}
 
-    /** @throws IllegalArgumentException if a field has the wrong type */
+    /** @throws IllegalArgumentException if the JSON is not an object, or a field has the wrong type */
     public static <T extends Record> T read(JsonNode line, Class<T> type) {
+        if (!line.isObject()) {
+            throw new IllegalArgumentException("expected a JSON object, but found " + line.getNodeType());
+        }
         return MAPPER.convertValue(line, type);
     }
 }
