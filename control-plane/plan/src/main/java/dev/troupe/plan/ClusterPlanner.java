@@ -36,8 +36,8 @@ public final class ClusterPlanner implements Planner {
     private final Authorizer authorizer;
     private final BooleanSupplier replicated;
     private final ResourceRegistry resources;
-    private final int mostAtOnce = Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_A_PLAN);
-    private final Semaphore places = new Semaphore(mostAtOnce);
+    private final int maxAtOnce = Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_A_PLAN);
+    private final Semaphore places = new Semaphore(maxAtOnce);
 
     /** @param replicated whether the control nodes replicate the journal */
     public ClusterPlanner(CopyParts parts, CopyLimits limits, Authorizer authorizer, BooleanSupplier replicated) {
@@ -55,7 +55,7 @@ public final class ClusterPlanner implements Planner {
     public CompletionStage<ObjectNode> plan(byte[] request, UserInfo caller) {
         if (!places.tryAcquire()) {
             return CompletableFuture.failedFuture(ApiException.tooManyRequests(
-                    "this node is making other plans, and makes " + mostAtOnce + " at a time", RETRY_SECONDS));
+                    "this node is making other plans, and makes " + maxAtOnce + " at a time", RETRY_SECONDS));
         }
         // Not a virtual thread: it would keep its carrier from the admission of real writes.
         return CompletableFuture.supplyAsync(

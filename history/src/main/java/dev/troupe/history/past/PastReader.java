@@ -79,7 +79,7 @@ final class PastReader implements FrozenListVerb.Source {
     }
 
     @Override
-    public List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long most) {
+    public List<StoredObject> read(FeedFilter filter, Predicate<ResourceKey> wanted, long limit) {
         List<StoredObject> objects = new ArrayList<>();
         parts.history()
                 .collection(
@@ -89,7 +89,7 @@ final class PastReader implements FrozenListVerb.Source {
                                 share.take(object.body().length);
                                 objects.add(object);
                             }
-                            return most == 0 || objects.size() < most;
+                            return limit == 0 || objects.size() < limit;
                         });
         List<String> notes =
                 new ArrayList<>(parts.history().space().missing(revision, revision, filter.resource()::equals));

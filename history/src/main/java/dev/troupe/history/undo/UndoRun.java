@@ -131,7 +131,7 @@ final class UndoRun {
                 : writer.write(step, true, Map.of());
     }
 
-    /** Read anew for each namespace and definition. Any object may be an owner, so the others share one look. */
+    /** Reads the changes again before each Namespace and each definition. The other steps in a namespace share one read. */
     private Collection<Timeline> changesAround(ResourceKey key) throws IOException {
         boolean isNamespace = key.resource().equals(Resources.NAMESPACES);
         String namespace = isNamespace ? key.name() : key.namespace();

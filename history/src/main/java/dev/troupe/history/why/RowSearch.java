@@ -78,7 +78,7 @@ final class RowSearch {
 
     /**
      * The last row up to this one that made a certain change, or else the creation. If the object counts generations, only
-     * changes of these are looked at.
+     * changes of these are examined.
      *
      * @param changes gets the object before and after a row
      */

@@ -19,7 +19,7 @@ import java.util.stream.DoubleStream;
  * @param isRead whether a node has read it. Otherwise only its spec is known, and it may be no JVM at all
  * @param heap the size to which its heap may grow
  * @param option the value of {@code -Xmx}
- * @param survived the most that has survived garbage collections, which is at least what the program has used
+ * @param survived the largest amount that has survived garbage collections, which is at least what the program has used
  */
 record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFit fit) {
     static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace";

@@ -40,9 +40,9 @@ public final class RotationRun {
 
     private Administrator api;
 
-    /** One look at the cluster. */
+    /** Checks once what the cluster still lacks. */
     @FunctionalInterface
-    private interface Look {
+    private interface ProgressCheck {
         /** Returns what is still missing; empty if nothing. */
         List<String> missing() throws IOException;
     }
@@ -142,9 +142,9 @@ public final class RotationRun {
         }
     }
 
-    private void await(Look look) throws IOException, InterruptedException {
+    private void await(ProgressCheck check) throws IOException, InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
-        for (List<String> missing = missing(look); !missing.isEmpty(); missing = missing(look)) {
+        for (List<String> missing = missing(check); !missing.isEmpty(); missing = missing(check)) {
             if (System.nanoTime() - end > 0) {
                 throw new IOException("the rotation waits for " + String.join(", ", missing)
                         + ". The cluster works meanwhile. Repeat this command to continue; remove a node that is gone for good with"
@@ -155,9 +155,9 @@ public final class RotationRun {
     }
 
     /** A control node may restart meanwhile. */
-    private List<String> missing(Look look) {
+    private List<String> missing(ProgressCheck check) {
         try {
-            return look.missing();
+            return check.missing();
         } catch (IOException | ApiException e) {
             if (e instanceof ApiException refusal && refusal.code() < SERVER_ERROR) {
                 throw refusal;

@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * How much may be broken at the same time.
  *
- * @param nodes the most nodes
- * @param pods the most pods
+ * @param nodes the maximum number of nodes
+ * @param pods the maximum number of pods
  * @param controlNodes all of the cluster; more than half of them are never broken
  * @param isForced whether even these may be broken
  */

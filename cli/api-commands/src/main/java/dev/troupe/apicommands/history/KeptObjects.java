@@ -71,7 +71,7 @@ public final class KeptObjects implements AutoCloseable {
     /** Ends the time of an item. A volume that has changed since it was listed stays, because it may have a claim again. */
     public void erase(JsonNode item) throws IOException {
         if (Json.text(item, "kind").equals(SECRET)) {
-            order(SecretErasure.of(item.path("revision").asLong()));
+            requestErasure(SecretErasure.of(item.path("revision").asLong()));
             return;
         }
         String volume = Json.text(item, "volume");
@@ -91,16 +91,16 @@ public final class KeptObjects implements AutoCloseable {
 
     /** Ends the time of all Secrets that are deleted by now. */
     public void eraseAllSecrets() throws IOException {
-        order(SecretErasure.ALL);
+        requestErasure(SecretErasure.ALL);
     }
 
-    /** If an interrupted call has left the order, its deletion is enough. */
-    private void order(ResourceKey key) throws IOException {
+    /** If an interrupted call has left the request behind, it is enough to delete it. */
+    private void requestErasure(ResourceKey key) throws IOException {
         String secrets = "/api/v1/namespaces/" + key.namespace() + "/secrets";
         String subject = "an erasure is ordered by a Secret in " + key.namespace();
-        ObjectNode order = Json.object().put("apiVersion", "v1").put("kind", SECRET);
-        order.putObject("metadata").put("name", key.name());
-        RestResponse created = api.post(secrets).body(JSON, Json.write(order)).send();
+        ObjectNode request = Json.object().put("apiVersion", "v1").put("kind", SECRET);
+        request.putObject("metadata").put("name", key.name());
+        RestResponse created = api.post(secrets).body(JSON, Json.write(request)).send();
         if (created.status() != CONFLICT) {
             created.orThrow(subject);
         }

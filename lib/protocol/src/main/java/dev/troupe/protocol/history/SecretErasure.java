@@ -4,7 +4,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 
 /**
- * The order to erase kept Secrets at once: an empty Secret, which is created and deleted again. Its rows reach every copy of
+ * The request to erase kept Secrets at once: an empty Secret, which is created and deleted again. Its rows reach every copy of
  * the journal, and its name, which is never encrypted or compacted, says which earlier deletions it is about.
  */
 public final class SecretErasure {
@@ -22,7 +22,7 @@ public final class SecretErasure {
         return new ResourceKey(Resources.SECRETS, NAMESPACE, NAME + deletion);
     }
 
-    /** Whether the path of a key is that of an order. */
+    /** Returns whether the path of a key is that of such a request. */
     public static boolean isOrder(String path) {
         return path.startsWith(PATH);
     }

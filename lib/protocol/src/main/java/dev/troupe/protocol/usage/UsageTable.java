@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** The answer of one node: the points of each source, by the start of their step. Not thread-safe. */
 public final class UsageTable {
-    /** The most points in the answer to one request, of all nodes together. */
+    /** The maximum number of points in the answer to one request, of all nodes together. */
     public static final int MAX_POINTS = 100_000;
 
     private final Map<UsageSource, NavigableMap<Long, UsagePoint>> series = new LinkedHashMap<>();

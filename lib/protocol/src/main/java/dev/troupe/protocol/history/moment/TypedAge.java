@@ -16,7 +16,7 @@ final class TypedAge {
     private static final Pattern PART =
             Pattern.compile("\\G(\\d{1,9}(?:\\.\\d{1,3})?|an? ) ?([a-z]+)(?:,? (?:and )?)?");
 
-    /** The most seconds that {@link PointInTime#AGO} takes. */
+    /** The maximum number of seconds that {@link PointInTime#AGO} takes. */
     private static final long MAX_SECONDS = 999_999_999;
 
     private static final List<Unit> UNITS = List.of(
