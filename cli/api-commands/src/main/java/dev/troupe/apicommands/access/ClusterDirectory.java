@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** The folder of a local cluster's state, and the paths in it. */
 public record ClusterDirectory(Path root) {
-    /** Has a folder for each cluster that has run since the host started. */
+    /** This directory has a folder for each cluster that has run since the host started. */
     public static final Path RUN_FOLDERS = Path.of("/run/troupe");
 
     /** The name of a separate database's host. */
@@ -26,7 +26,7 @@ public record ClusterDirectory(Path root) {
     private static final int ID_DIGITS = 6;
     private static final int MAX_ROOT_BYTES = 48;
 
-    /** The directory of that path, made absolute. */
+    /** Returns the directory at a path, which is made absolute. */
     public static ClusterDirectory of(Path path) {
         return new ClusterDirectory(path.toAbsolutePath().normalize());
     }
@@ -72,7 +72,7 @@ public record ClusterDirectory(Path root) {
         }
     }
 
-    /** Exists if the control nodes serve the registry. */
+    /** Returns the file that exists if the control nodes serve the registry. */
     public Path registrySwitch() {
         return root.resolve("registry-enabled");
     }
@@ -158,12 +158,12 @@ public record ClusterDirectory(Path root) {
         return node(name).resolve("node.log");
     }
 
-    /** Created by the node when it serves and is Ready. */
+    /** Returns the file that a node creates when it serves and is Ready. */
     public Path readyFile(String name) {
         return node(name).resolve("ready");
     }
 
-    /** Created for the node while the whole cluster is being stopped, and not only this node. */
+    /** Returns the file that a node is given while the whole cluster is being stopped, and not only this node. */
     public Path downFile(String name) {
         return node(name).resolve("down");
     }

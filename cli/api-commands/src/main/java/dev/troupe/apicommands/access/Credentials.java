@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record Credentials(
         URI server, @Nullable X509Certificate authority, SSLContext tls, String token, Options options) {
     /**
-     * @param serverName in the API's certificate; empty for the host in its URL
+     * @param serverName the name in the API's certificate; if it is empty, the host in the URL is expected
      * @param unverified whether any certificate of the server will do
      * @param impersonation the headers that name the user as whom to act
      */
@@ -50,7 +50,7 @@ public record Credentials(
             Optional<ApiProxy> proxy,
             List<Map.Entry<String, String>> impersonation) {}
 
-    /** For a direct connection. */
+    /** Creates credentials for a direct connection. */
     public Credentials(URI server, X509Certificate authority, SSLContext tls, String token) {
         this(server, authority, tls, token, new Options("", false, Optional.empty(), List.of()));
     }
@@ -144,7 +144,7 @@ public record Credentials(
         return new IOException("cannot use the kubeconfig " + files + ": " + Failures.text(cause), cause);
     }
 
-    /** The same credentials for another server of the cluster. */
+    /** Returns the same credentials for another server of the cluster. */
     public Credentials at(URI other) {
         return new Credentials(other, authority, tls, token, options);
     }
@@ -180,7 +180,7 @@ public record Credentials(
         return server.getRawPath().replaceFirst("(/troupe/at/[^/]*)?/*$", "");
     }
 
-    /** For commands that call the nodes' own ports, where the rights of the real user would count. */
+    /** Fails if another user is impersonated. Commands call it before they use the nodes' own ports, where the rights of the real user would count. */
     public void refuseImpersonation() {
         if (!options.impersonation().isEmpty()) {
             throw new IllegalArgumentException(
@@ -188,7 +188,7 @@ public record Credentials(
         }
     }
 
-    /** Without the token. */
+    /** Describes the credentials without the token. */
     @Override
     public String toString() {
         return "credentials for " + server;

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 /**
  * The folders of a node.
  *
- * @param config the files of {@code init} and {@code join}
- * @param data database, images, containers
- * @param run files that do not survive a reboot
+ * @param config the folder for the files of {@code init} and {@code join}
+ * @param data the folder for the database, the images and the containers
+ * @param run the folder for files that do not survive a reboot
  */
 public record NodeDirectories(Path config, Path data, Path run) {
     /** The folder to which the embedded database's programs are unpacked; clusters on one machine share it. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The address of an API.
  *
- * @param host a name or an IP address; without brackets
+ * @param host a name, or an IP address without brackets
  */
 public record ServerAddress(String host, int port) {
     /** The default port of the API. */
@@ -42,7 +42,7 @@ public record ServerAddress(String host, int port) {
         return IpAddress.read(host).map(IpFamily::of);
     }
 
-    /** The URL of a path there. */
+    /** Returns the URL of a path on this server. */
     public URI uri(String path) {
         return URI.create("https://" + this + path);
     }

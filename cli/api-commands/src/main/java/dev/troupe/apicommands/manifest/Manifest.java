@@ -7,10 +7,10 @@ import dev.troupe.api.Json;
  * One object of a manifest file.
  *
  * @param origin its place, as {@code web.yaml, document 2}
- * @param object with apiVersion, kind and a name
+ * @param object the object, which has an apiVersion, kind and a name
  */
 public record Manifest(String origin, ObjectNode object) {
-    /** {@code v1} or {@code apps/v1}. */
+    /** Returns the API version, such as {@code v1} or {@code apps/v1}. */
     public String apiVersion() {
         return Json.text(object, "apiVersion");
     }
@@ -19,12 +19,12 @@ public record Manifest(String origin, ObjectNode object) {
         return Json.text(object, "kind");
     }
 
-    /** Empty if the cluster chooses it ({@code generateName}). */
+    /** Returns the name, which is empty if the cluster chooses it ({@code generateName}). */
     public String name() {
         return Json.text(object.path("metadata"), "name");
     }
 
-    /** Empty if the file does not tell it. */
+    /** Returns the namespace, which is empty if the file names none. */
     public String namespace() {
         return Json.text(object.path("metadata"), "namespace");
     }

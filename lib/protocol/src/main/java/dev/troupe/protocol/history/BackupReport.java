@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * The state of one kind of backup, as a value in the ConfigMap {@link #KEY}.
  *
- * @param node the one that makes it
+ * @param node the name of the node that makes the backup
  * @param last the time of the last success. Empty if there was none, and for changes unless they fail, since each report is a change
  * @param error empty if the last attempt has succeeded
  * @param warning what is wrong with the place although backups succeed; else empty

@@ -24,14 +24,14 @@ import java.util.function.Predicate;
  */
 public interface ClusterHistory {
 
-    /** The revisions that the journal covers. */
+    /** Returns the revisions that the journal covers. */
     JournalRange extent();
 
-    /** The time of the first state that is available. */
+    /** Returns the time of the first state that is available. */
     Instant begins();
 
     /**
-     * The last revision that was written at a time. Times come from the clocks of the nodes that wrote the rows, so the
+     * Returns the last revision that was written at a time. Times come from the clocks of the nodes that wrote the rows, so the
      * order of rows from different nodes is only as exact as these clocks agree.
      */
     long revisionAt(PointInTime moment);
@@ -44,7 +44,7 @@ public interface ClusterHistory {
     /**
      * Returns the objects of some resources as of a revision, in no order.
      *
-     * @param resources as in keys: {@code pods}, {@code deployments.apps}; empty for all
+     * @param resources the names of the resources, such as {@code deployments.apps}; an empty set selects all
      */
     void state(long revision, Set<String> resources, Consumer<StoredObject> each);
 
@@ -52,13 +52,13 @@ public interface ClusterHistory {
      * Returns the objects of one resource as of a revision, in the order of their keys. It loads no others,
      * and only as many as are wanted.
      *
-     * @param place only its resource, namespace and name count. The namespace of a cluster-scoped kind is empty
-     * @param wanted decides before an object is read
-     * @param each returns whether it wants more
+     * @param place selects the objects by its resource, namespace and name alone; a cluster-scoped kind has an empty namespace
+     * @param wanted decides by its key whether an object is read
+     * @param each receives an object, and returns whether it wants another
      */
     void collection(long revision, FeedFilter place, Predicate<ResourceKey> wanted, Predicate<StoredObject> each);
 
-    /** When the state at a revision came about. */
+    /** Returns the time at which the state at a revision came about. */
     Instant timeOf(long revision);
 
     /** Returns the selected events in revision order. */
@@ -90,7 +90,7 @@ public interface ClusterHistory {
      */
     VerificationResult verify(Consumer<VerificationError> each);
 
-    /** The progress of compaction. */
+    /** Returns the progress of compaction. */
     CompactionStatus compaction();
 
     /**
@@ -102,22 +102,22 @@ public interface ClusterHistory {
      */
     CompactionResult compact(long revision);
 
-    /** The control nodes that replicate the journal; empty if they share one database. Needs no majority. */
+    /** Returns the control nodes that replicate the journal, or nothing if they share one database. It needs no majority. */
     default Optional<JournalMembers> members() {
         return Optional.empty();
     }
 
-    /** What is kept of deleted objects. */
+    /** Returns what is kept of deleted objects. */
     default KeptContent kept() {
         return KeptContent.NONE;
     }
 
-    /** The journal's size, and what was dropped to limit it. */
+    /** Returns the journal's size, and what was dropped to limit it. */
     default JournalSpace space() {
         return JournalSpace.NONE;
     }
 
-    /** The keys that encrypt Secrets in the database and in backups, by their ids. */
+    /** Returns the keys that encrypt Secrets in the database and in backups, by their ids. */
     Map<String, byte[]> secretKeys();
 
     /** Encrypts all Secrets with a new key. Returns the number of converted rows. */

@@ -17,17 +17,17 @@ public record JournalMembers(long term, int failuresTolerated, List<Member> memb
     /** Any other voter. */
     public static final String FOLLOWER = "follower";
 
-    /** Has the journal, but no vote. */
+    /** A member that has the journal, but no vote. */
     public static final String LISTENER = "listener";
 
-    /** Is admitted, and has no role yet. */
+    /** A member that is admitted, and has no role yet. */
     public static final String JOINING = "joining";
 
     /**
      * One member.
      *
-     * @param name of its Node
-     * @param address {@code host:port} of its log
+     * @param name the name of its Node
+     * @param address the address of its log, as {@code host:port}
      * @param lag how many revisions it has not applied yet; null if that is unknown
      */
     public record Member(

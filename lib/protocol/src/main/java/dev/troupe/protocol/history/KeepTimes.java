@@ -39,9 +39,9 @@ public record KeepTimes(Duration secrets, Duration volumes) {
     }
 
     /**
-     * These times, or the longer ones of other control nodes.
+     * Returns these times, or the longer ones of other control nodes.
      *
-     * @param node whose times these are; its Node may still show former ones
+     * @param node the name of the node that has these times; its Node is ignored, because it may still show former ones
      */
     public KeepTimes orLonger(ChangeFeed feed, String node) {
         List<StoredObject> others = feed.list(FeedFilter.of(Resources.NODES)

@@ -19,7 +19,7 @@ public interface KeptContent {
     /**
      * The kept Secrets, from the newest deletion on.
      *
-     * @param namespace empty for all
+     * @param namespace the namespace of the Secrets; an empty one stands for all
      */
     default List<KeptSecret> secrets(String namespace) {
         return List.of();

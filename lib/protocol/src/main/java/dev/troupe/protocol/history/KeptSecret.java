@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * A deleted Secret whose content is still in the history.
  *
- * @param revision that of its deletion
+ * @param revision the revision of its deletion
  * @param lastVersion the revision of its last version before the deletion began
  * @param deletedBy who has begun the deletion, also if finalizers have delayed it; empty if that is not known any more
  */

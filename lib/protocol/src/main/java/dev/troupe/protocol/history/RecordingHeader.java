@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /**
  * The first line of a recording; see {@code docs/reference/recording-format.md}.
  *
- * @param namespaces empty for all
- * @param revisions those of the state at {@code from} and at {@code to}
+ * @param namespaces the recorded namespaces; an empty list stands for all
+ * @param revisions the revisions of the states at {@code from} and at {@code to}
  * @param usage how fine the recorded usage is
  * @param verdict the report of a chaos run
  */

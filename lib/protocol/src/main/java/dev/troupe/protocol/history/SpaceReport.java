@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param journalBytes the size of its files, with the indices and unused pages
  * @param historyBytes the size of the replaced versions of objects; 0 while the journal is too small to count them
- * @param limitBytes of the history
- * @param writers those with the most history, the largest first
- * @param disks of the control nodes that have answered; empty for an external database
+ * @param limitBytes the maximum size of the history
+ * @param writers the users with the most history, the largest first
+ * @param disks the disks of the control nodes that have answered; empty for an external database
  * @param warnings sentences for operators; empty if all is well
  */
 public record SpaceReport(

@@ -5,7 +5,7 @@ package dev.troupe.protocol.history;
  * node serves. It is also a line of {@code /troupe/verify}.
  *
  * @param object the path of the object, {@code pods/default/web}; {@code journal} for the whole journal
- * @param revision the row
+ * @param revision the revision of the row
  * @param what describes the error, without the values of fields
  */
 public record VerificationError(String object, long revision, String what) {}

@@ -3,7 +3,7 @@ package dev.troupe.protocol.usage;
 /**
  * Which heap goes with which memory limit. All sizes are bytes.
  *
- * @param metaspace that of the JVM; 0 if it is unknown
+ * @param metaspace the size of the JVM's metaspace; 0 if it is unknown
  * @param outside what the container was seen to use beside the heap; 0 if it is unknown
  */
 public record HeapFit(long metaspace, long outside) {

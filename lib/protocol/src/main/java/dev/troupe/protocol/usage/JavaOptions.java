@@ -36,7 +36,7 @@ public record JavaOptions(List<String> options) {
     /** What follows these belongs to the application. */
     private static final Set<String> PROGRAM = Set.of("-jar", "-m", "--module");
 
-    /** @param arguments those after {@code java} */
+    /** @param arguments the arguments after {@code java} */
     public static JavaOptions of(List<String> arguments, Map<String, String> environment) {
         List<String> options = new ArrayList<>(words(environment.getOrDefault("JAVA_TOOL_OPTIONS", "")));
         options.addAll(words(environment.getOrDefault("JDK_JAVA_OPTIONS", "")));

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /**
  * A question to a node. Times are seconds of Unix time.
  *
- * @param to exclusive
+ * @param to the end of the period, which is not included
  * @param step the length of the answer's steps, which begin at its multiples
- * @param namespace empty for nodes, and for all pods
+ * @param namespace the namespace of the pods; it is empty in a query for nodes or for all pods
  * @param createdFrom pods that were created earlier are left out: they belong to an earlier namespace of this name
  * @param subjects each is {@code Kind/name}, {@link #ALL_CONTAINERS} or {@link #ALL_NODES}
  */

@@ -4,7 +4,7 @@ package dev.troupe.protocol.usage;
  * What a node has measured.
  *
  * @param object the pod, node or route as {@code Kind/name}
- * @param uid of the pod; else empty
+ * @param uid the uid of the pod; it is empty for other sources
  * @param created the pod's creation in Unix time, by the API's clock; 0 if it is unknown
  * @param part the container, the claim, or the route's Service as {@code namespace/name}; may be empty
  * @param owner the pod's controller as {@code Kind/name}; may be empty
