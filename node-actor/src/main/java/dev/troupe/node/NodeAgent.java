@@ -146,7 +146,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     /** See {@link NodeAgentSupervisor.ShutDown}. */
     record ShutDown(CompletableFuture<Void> done) implements Command {}
 
-    record StopPod(String uid, PodShutdown order) implements Command {}
+    record StopPod(String uid, PodShutdown request) implements Command {}
 
     private record Start() implements Command {}
 
@@ -233,7 +233,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
                                 uid, parts.feed().list(subscriptions.ours()).objects());
             case Evict(var victim) ->
                 workers.tell(victim.uid(), new PodWorker.Evict(victim.message(), victim.graceSeconds()));
-            case StopPod(var uid, var order) -> workers.tell(uid, new PodWorker.ShutDown(order));
+            case StopPod(var uid, var request) -> workers.tell(uid, new PodWorker.ShutDown(request));
             case ShutDown(var done) -> {
                 return shutDown(done);
             }

@@ -65,7 +65,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
     private final ActorRef<NodeRegistration.Command> registration;
     private final ActorRef<NodeAgent.Command> agent;
     private final CompletableFuture<Void> done;
-    private final Map<String, PodShutdown> orders = new HashMap<>();
+    private final Map<String, PodShutdown> requests = new HashMap<>();
     private Stage stage = Stage.ANNOUNCING;
     private Instant limit;
     private boolean announced;
@@ -90,7 +90,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
             @Nullable Throwable failure) implements Command {}
 
     /**
-     * @param agent passes the orders to the pods' workers
+     * @param agent passes the requests to the pods' workers
      * @param done completed at the end
      */
     static Behavior<Command> create(
@@ -137,7 +137,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
         if (listed.failure() != null) {
             LOG.warn("cannot list the containers: {}", Failures.text(listed.failure()));
         }
-        Set<String> running = listed.containers() == null ? orders.keySet() : runningPods(listed.containers());
+        Set<String> running = listed.containers() == null ? requests.keySet() : runningPods(listed.containers());
         Instant now = parts.clock().instant();
         boolean complete = isComplete(running);
         if (!complete && now.isBefore(limit)) {
@@ -180,7 +180,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
     private boolean isComplete(Set<String> running) {
         return switch (stage) {
             case ANNOUNCING -> isAnnounced();
-            case STOPPING -> running.stream().noneMatch(orders::containsKey);
+            case STOPPING -> running.stream().noneMatch(requests::containsKey);
             case REPORTING -> !announced || (arePodsReported() && areVolumesReported());
         };
     }
@@ -204,13 +204,14 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
         // Containers may still run of pods that the API has forgotten.
         Set<String> uids = new HashSet<>(running);
         uids.addAll(pods.keySet());
-        uids.removeAll(orders.keySet());
+        uids.removeAll(requests.keySet());
         for (String uid : uids) {
             Pod pod = pods.get(uid);
             if (criticalTurn == (pod != null && Pods.isCritical(pod)) || (criticalTurn && running.contains(uid))) {
-                PodShutdown order = new PodShutdown(pod != null && PodShutdown.endsForGood(pod), drainUntil, deadline);
-                orders.put(uid, order);
-                agent.tell(new NodeAgent.StopPod(uid, order));
+                PodShutdown request =
+                        new PodShutdown(pod != null && PodShutdown.endsForGood(pod), drainUntil, deadline);
+                requests.put(uid, request);
+                agent.tell(new NodeAgent.StopPod(uid, request));
             }
         }
         LOG.info("stopping the {} pods until {}", criticalTurn ? "critical" : "ordinary", deadline);
@@ -221,16 +222,16 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
     private boolean arePodsReported() {
         Map<String, Pod> pods = pods();
         Set<String> mounted = parts.volumes().mountedPods();
-        return orders.entrySet().stream().allMatch(order -> {
-            Pod pod = pods.get(order.getKey());
+        return requests.entrySet().stream().allMatch(request -> {
+            Pod pod = pods.get(request.getKey());
             if (pod != null && pod.getMetadata().getDeletionTimestamp() != null) {
                 return Pods.hasTerminalPhase(pod)
                         && !pod.getMetadata().getFinalizers().isEmpty();
             }
             if (pod == null || Pods.hasTerminalPhase(pod)) {
-                return !mounted.contains(order.getKey());
+                return !mounted.contains(request.getKey());
             }
-            return !order.getValue().forGood()
+            return !request.getValue().forGood()
                     && pod.getStatus().getContainerStatuses().stream()
                             .noneMatch(container -> container.getState().getRunning() != null);
         });

@@ -61,9 +61,9 @@ final class PodWorkers {
         return worker;
     }
 
-    /** Workers that start from now on get this order first, so that their pods wait for the next boot. */
-    void hold(PodShutdown order) {
-        held = order;
+    /** Workers that start from now on get this request first, so that their pods wait for the next boot. */
+    void hold(PodShutdown request) {
+        held = request;
     }
 
     /** Sends a message to the pod's worker, if it has one. The successor of a failed worker observes everything again. */

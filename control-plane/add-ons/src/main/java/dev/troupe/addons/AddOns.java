@@ -36,7 +36,7 @@ public final class AddOns {
 
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(AddOns.class), COMPONENT);
     private static final Duration REPEAT = Duration.ofMinutes(1);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** So many rounds that fail are repeated at once: a new kind or webhook needs a moment. */
@@ -84,24 +84,24 @@ public final class AddOns {
                 .build();
     }
 
-    /** Looks at the folder every two seconds, until {@code end} completes. */
+    /** Scans the folder every two seconds, until {@code end} completes. */
     public void start(CompletionStage<?> end) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("troupe-add-ons").factory());
-        thread.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::scan, 0, SCAN_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         end.whenComplete((_, _) -> thread.shutdownNow());
     }
 
-    /** Acts only on a folder that is as it was at the last look, so that a file that is being written deletes nothing. */
-    public void look() {
+    /** Acts only on a folder that is as it was at the last scan, so that a file that is being written deletes nothing. */
+    public void scan() {
         try {
-            ManifestFolder.Look look = folder.look();
-            witness.observe(look);
-            if (!look.hasFolder()) {
+            ManifestFolder.Scan scan = folder.scan();
+            witness.observe(scan);
+            if (!scan.hasFolder()) {
                 return;
             }
-            if (!look.files().equals(seen)) {
-                seen = look.files();
+            if (!scan.files().equals(seen)) {
+                seen = scan.files();
                 due = Instant.MIN;
                 failedRounds = 0;
             } else if (isDue(clock.instant())) {

@@ -1,7 +1,7 @@
 package dev.troupe.addons;
 
-import dev.troupe.addons.ManifestFolder.Look;
 import dev.troupe.addons.ManifestFolder.ManifestFile;
+import dev.troupe.addons.ManifestFolder.Scan;
 import dev.troupe.host.file.DirectoryIdentity;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,82 +11,82 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * What this process has seen happen in the folder. Only that is an order to delete. It is deliberately not stored: a folder that
- * differs at a start may have been restored, or not be mounted. Waits count looks, so that a clock that jumps shortens none.
+ * What this process has seen happen in the folder. Only that is a request to delete. It is deliberately not stored: a folder that
+ * differs at a start may have been restored, or not be mounted. Waits count scans, so that a clock that jumps shortens none.
  */
 final class FolderWitness {
     /** Five minutes, in which a checkout can be deleted and cloned again. */
-    private static final int PATIENT_LOOKS = 150;
+    private static final int GRACE_SCANS = 150;
 
     private final Map<String, Sighting> sightings = new HashMap<>();
-    private long looks;
+    private long scans;
 
     /** A file as it was last seen. */
     private static final class Sighting {
         final Set<String> objects = new HashSet<>();
-        final long firstLook;
+        final long firstScan;
         ManifestFile file;
-        Look look;
+        Scan scan;
         long lastChange;
 
-        /** The looks since it has gone; {@link #PATIENT_LOOKS} or more if it counts as removed. */
-        int goneLooks;
+        /** The scans since it has gone; {@link #GRACE_SCANS} or more if it counts as removed. */
+        int goneScans;
 
-        Sighting(ManifestFile file, Look look, long number) {
+        Sighting(ManifestFile file, Scan scan, long number) {
             this.file = file;
-            this.look = look;
-            this.firstLook = number;
+            this.scan = scan;
+            this.firstScan = number;
             this.lastChange = number;
         }
     }
 
-    void observe(Look look) {
-        looks++;
+    void observe(Scan scan) {
+        scans++;
         Set<String> gone = new HashSet<>(sightings.keySet());
-        for (ManifestFile file : look.files()) {
+        for (ManifestFile file : scan.files()) {
             Sighting seen = sightings.get(file.name());
-            if (seen == null || device(file, seen.look) != device(file, look)) {
-                seen = new Sighting(file, look, looks);
+            if (seen == null || device(file, seen.scan) != device(file, scan)) {
+                seen = new Sighting(file, scan, scans);
                 sightings.put(file.name(), seen);
             }
             if (!seen.file.equals(file)) {
-                seen.lastChange = looks;
+                seen.lastChange = scans;
             }
             seen.file = file;
-            seen.look = look;
-            seen.goneLooks = 0;
+            seen.scan = scan;
+            seen.goneScans = 0;
             gone.remove(file.name());
         }
         for (String name : gone) {
             Sighting seen = Objects.requireNonNull(sightings.get(name));
-            seen.goneLooks = goneLooks(seen, look);
+            seen.goneScans = goneScans(seen, scan);
         }
     }
 
     /** Judges a missing file by the nearest directory above it that is still there. */
-    private static int goneLooks(Sighting seen, Look look) {
+    private static int goneScans(Sighting seen, Scan scan) {
         String path = seen.file.name();
-        while (!path.isEmpty() && !look.unknown().contains(path)) {
+        while (!path.isEmpty() && !scan.unknown().contains(path)) {
             path = parent(path);
-            DirectoryIdentity found = look.directories().get(path);
-            if (found == null || look.unknown().contains(path)) {
+            DirectoryIdentity found = scan.directories().get(path);
+            if (found == null || scan.unknown().contains(path)) {
                 continue;
             }
-            DirectoryIdentity former = seen.look.directories().get(path);
+            DirectoryIdentity former = seen.scan.directories().get(path);
             boolean isSame = former != null && found.isSameAs(former);
-            boolean hasFiles = look.filesBelow(path) > 0;
-            if (isSame && path.equals(parent(seen.file.name())) && (hasFiles || seen.look.filesBelow(path) == 1)) {
-                return PATIENT_LOOKS;
+            boolean hasFiles = scan.filesBelow(path) > 0;
+            if (isSame && path.equals(parent(seen.file.name())) && (hasFiles || seen.scan.filesBelow(path) == 1)) {
+                return GRACE_SCANS;
             }
             // Another directory without manifests, or one of another file system, may be a mount point.
-            boolean mayBeRemoved = found.device() == device(seen.file, seen.look) && (isSame || hasFiles);
-            return mayBeRemoved ? seen.goneLooks + 1 : 0;
+            boolean mayBeRemoved = found.device() == device(seen.file, seen.scan) && (isSame || hasFiles);
+            return mayBeRemoved ? seen.goneScans + 1 : 0;
         }
         return 0;
     }
 
-    private static long device(ManifestFile file, Look look) {
-        return Objects.requireNonNull(look.directories().get(parent(file.name())))
+    private static long device(ManifestFile file, Scan scan) {
+        return Objects.requireNonNull(scan.directories().get(parent(file.name())))
                 .device();
     }
 
@@ -107,23 +107,23 @@ final class FolderWitness {
 
     boolean sawRemoval(String file) {
         Sighting seen = sightings.get(file);
-        return seen != null && seen.goneLooks >= PATIENT_LOOKS;
+        return seen != null && seen.goneScans >= GRACE_SCANS;
     }
 
     boolean sawChange(String file) {
         Sighting seen = sightings.get(file);
-        return seen != null && seen.lastChange > seen.firstLook;
+        return seen != null && seen.lastChange > seen.firstScan;
     }
 
     boolean wasThereAtStart(String file) {
         Sighting seen = sightings.get(file);
-        return seen != null && seen.firstLook == 1;
+        return seen != null && seen.firstScan == 1;
     }
 
     /** Whether the file has come or changed in the last five minutes. */
     boolean isRecent(String file) {
         Sighting seen = sightings.get(file);
-        return seen != null && looks - seen.lastChange < PATIENT_LOOKS;
+        return seen != null && scans - seen.lastChange < GRACE_SCANS;
     }
 
     /** For a file that has left, and of whose objects nothing remains to be done. */

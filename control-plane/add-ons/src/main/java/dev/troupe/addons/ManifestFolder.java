@@ -36,7 +36,7 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
     private static final Pattern MANIFEST = Pattern.compile("(?i)([^./][^/]*/)*[^./][^/]*\\.(ya?ml|json)");
 
     /**
-     * A file as it was at one look.
+     * A file as it was at one scan.
      *
      * @param name its path below the folder
      */
@@ -48,7 +48,7 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
      * @param files by name
      * @param unknown the paths that may hide files: links to nothing, and directories that cannot be listed or are left out
      */
-    record Look(List<ManifestFile> files, Map<String, DirectoryIdentity> directories, Set<String> unknown) {
+    record Scan(List<ManifestFile> files, Map<String, DirectoryIdentity> directories, Set<String> unknown) {
         long filesBelow(String directory) {
             String prefix = directory.isEmpty() ? "" : directory + '/';
             return files.stream().filter(file -> file.name().startsWith(prefix)).count();
@@ -60,20 +60,20 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
     }
 
     /** A link to nothing with the name of a manifest is a file that cannot be read. */
-    Look look() throws IOException {
-        Look look = new Look(new ArrayList<>(), new HashMap<>(), new HashSet<>());
+    Scan scan() throws IOException {
+        Scan scan = new Scan(new ArrayList<>(), new HashMap<>(), new HashSet<>());
         if (Files.isDirectory(root)) {
-            Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, new Visitor(look));
+            Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, new Visitor(scan));
         }
-        look.files().sort(Comparator.comparing(ManifestFile::name));
-        return look;
+        scan.files().sort(Comparator.comparing(ManifestFile::name));
+        return scan;
     }
 
     private final class Visitor extends SimpleFileVisitor<Path> {
-        private final Look look;
+        private final Scan scan;
 
-        Visitor(Look look) {
-            this.look = look;
+        Visitor(Scan scan) {
+            this.scan = scan;
         }
 
         private String name(Path path) {
@@ -86,13 +86,13 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
                 return FileVisitResult.SKIP_SUBTREE;
             }
             DirectoryIdentity identity = DirectoryIdentity.of(directory);
-            look.directories().put(name(directory), identity);
+            scan.directories().put(name(directory), identity);
             if (staticPods.filter(Files::isDirectory).isPresent() && Files.isSameFile(staticPods.get(), directory)) {
                 FAILURES.warn(
                         "apply add-ons from",
                         directory,
                         "it is the directory of the static pods; set troupe.node.static-pod-path to another one");
-                look.unknown().add(name(directory));
+                scan.unknown().add(name(directory));
                 return FileVisitResult.SKIP_SUBTREE;
             }
             return FileVisitResult.CONTINUE;
@@ -102,13 +102,13 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             String name = name(file);
             if (MANIFEST.matcher(name).matches() && (attributes.isRegularFile() || attributes.isSymbolicLink())) {
-                look.files()
+                scan.files()
                         .add(new ManifestFile(
                                 name,
                                 attributes.size(),
                                 attributes.lastModifiedTime().toInstant()));
             } else {
-                look.unknown().add(name);
+                scan.unknown().add(name);
             }
             return FileVisitResult.CONTINUE;
         }
@@ -116,7 +116,7 @@ record ManifestFolder(Path root, Optional<Path> staticPods) {
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException failure) {
             FAILURES.warn("look for add-ons in", file, failure);
-            look.unknown().add(name(file));
+            scan.unknown().add(name(file));
             return FileVisitResult.CONTINUE;
         }
     }

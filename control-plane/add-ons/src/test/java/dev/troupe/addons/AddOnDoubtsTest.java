@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 class AddOnDoubtsTest extends AddOnsFixture {
     private void waitFiveMinutes() {
-        for (int look = 0; look < 150; look++) {
-            nodes.values().forEach(AddOns::look);
+        for (int scan = 0; scan < 150; scan++) {
+            nodes.values().forEach(AddOns::scan);
         }
         settle();
     }

@@ -92,11 +92,11 @@ abstract class AddOnsFixture {
         Files.setLastModifiedTime(Files.writeString(path, content), FileTime.from(MORNING.plusSeconds(60L * minute)));
     }
 
-    /** A look that sees a change, a round, and its repetition after a problem. */
+    /** A scan that sees a change, a round, and its repetition after a problem. */
     void settle() {
         clock.advance(Duration.ofMinutes(1));
-        for (int look = 0; look < 3; look++) {
-            nodes.values().forEach(AddOns::look);
+        for (int scan = 0; scan < 3; scan++) {
+            nodes.values().forEach(AddOns::scan);
         }
     }
 

@@ -117,7 +117,7 @@ class AddOnsTest extends AddOnsFixture {
         settle();
         write("n1/a.yaml", 1, "");
         clock.advance(Duration.ofMinutes(1));
-        nodes.values().forEach(AddOns::look);
+        nodes.values().forEach(AddOns::scan);
         FileTrees.delete(directory.resolve("n1"));
         settle();
         assertThat(maps()).containsExactly("one=x");

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * The order to stop a pod's containers, and to start none, because the machine shuts down.
+ * The request to stop a pod's containers, and to start none, because the machine shuts down.
  *
  * @param forGood whether the pod ends in the phase Failed; otherwise it keeps its object and its volumes, and runs again
  *     after the boot
@@ -22,7 +22,7 @@ public record PodShutdown(boolean forGood, Instant drainUntil, Instant deadline)
     /** The controllers that replace a failed pod on any node. */
     private static final Set<String> REPLACING = Set.of("ReplicaSet", "ReplicationController", "StatefulSet", "Job");
 
-    /** The order for pods that come to the node during its shutdown. */
+    /** The request for pods that come to the node during its shutdown. */
     public static PodShutdown untilBoot(ShutdownSettings settings, Instant now) {
         return new PodShutdown(false, now, now.plus(settings.period(false)));
     }

@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  * pod. A later, shorter one brings the kill forward; a longer one does not delay it.
  *
  * <p>A shutdown of the machine ({@link ShutDown}) overrides RUNNING: the containers stop and nothing starts. Unless the
- * order is for good, the pod keeps its volumes and runs again after the boot.
+ * request is for good, the pod keeps its volumes and runs again after the boot.
  *
  * <h2>States of a step</h2>
  *
@@ -118,7 +118,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     public record Evict(String message, long graceSeconds) implements Command {}
 
     /** The machine shuts down. */
-    public record ShutDown(PodShutdown order) implements Command {}
+    public record ShutDown(PodShutdown request) implements Command {}
 
     record Observed(long number, ObservedPodState seen) implements Command {}
 
@@ -187,7 +187,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             }
             case ReferencesChanged changed -> tracker.referencesChanged();
             case Evict(var message, long grace) -> tracker.evict(message, grace, events);
-            case ShutDown(var order) -> tracker.shutDown(order);
+            case ShutDown(var request) -> tracker.shutDown(request);
             case LookAgain again -> observations.observe();
             case Ended(var id) -> observations.observeExit(id);
             case Observed(long number, var seen) -> observations.succeeded(number, seen);

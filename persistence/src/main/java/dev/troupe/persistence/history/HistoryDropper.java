@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans and executes {@link DropOrders} in this node's database. An order can be executed again, with the same result. */
+/** Plans and executes {@link DropRequests} in this node's database. A request can be executed again, with the same result. */
 record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk) {
     private static final int CUTS_A_BATCH = 500;
     private static final String DELETE =
@@ -27,8 +27,8 @@ record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk
             "SELECT sequence_number, ordering, substring(event_payload FROM 1 FOR 1) = 'C'::bytea"
                     + " FROM event_journal WHERE persistence_id = ? AND sequence_number > ? ORDER BY sequence_number LIMIT ?";
 
-    /** An order, and what it would free. */
-    record Plan(DroppedHistory order, long bytes) {}
+    /** A request, and what it would free. */
+    record Plan(DroppedHistory request, long bytes) {}
 
     /** Plans to drop the oldest changes of some writers until so many bytes are free. Empty if none can go. */
     static Optional<Plan> plan(Snapshot snapshot, String resource, List<String> writers, long wantedBytes)
@@ -38,7 +38,7 @@ record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk
         RowHead.read(snapshot, resource + '/', snapshot.extent().compacted(), Long.MAX_VALUE, row -> {
             NoisyRuns.Cut cut = runs.take(row);
             if (cut != null) {
-                long after = Math.min(plan[0].order().after(), cut.first().revision() - 1);
+                long after = Math.min(plan[0].request().after(), cut.first().revision() - 1);
                 plan[0] = new Plan(
                         new DroppedHistory(resource, writers, after, row.revision()), plan[0].bytes() + cut.bytes());
             }
@@ -52,17 +52,17 @@ record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk
      *
      * @throws ApiException 429 while the journal is being compacted
      */
-    long execute(DroppedHistory order) throws SQLException {
+    long execute(DroppedHistory request) throws SQLException {
         try (Connection connection = Compactor.connect(database)) {
             Compactor.requireLock(connection, disk);
-            Sql.execute(connection, "NOTIFY " + RevisionListener.COMPACTED + ", '" + order.upTo() + "'");
+            Sql.execute(connection, "NOTIFY " + RevisionListener.COMPACTED + ", '" + request.upTo() + "'");
             connection.setAutoCommit(false);
-            NoisyRuns runs = new NoisyRuns(order.writers());
+            NoisyRuns runs = new NoisyRuns(request.writers());
             List<NoisyRuns.Cut> cuts = new ArrayList<>();
             long[] deleted = {0};
             try (Snapshot snapshot = reader.snapshot()) {
-                long after = Math.max(order.after(), snapshot.extent().compacted());
-                RowHead.read(snapshot, order.resource() + '/', after, order.upTo(), row -> {
+                long after = Math.max(request.after(), snapshot.extent().compacted());
+                RowHead.read(snapshot, request.resource() + '/', after, request.upTo(), row -> {
                     Optional.ofNullable(runs.take(row)).ifPresent(cuts::add);
                     long bytes = cuts.stream().mapToLong(NoisyRuns.Cut::bytes).sum();
                     if (cuts.size() == CUTS_A_BATCH || bytes > CompactionBatch.MAX_BYTES) {
@@ -98,8 +98,8 @@ record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk
         return deleted;
     }
 
-    /** Finds the jumps in an object's sequence numbers that these orders about its resource have left. */
-    static List<JournalSpace.Gap> gaps(Snapshot snapshot, ResourceKey key, List<DroppedHistory> orders)
+    /** Finds the jumps in an object's sequence numbers that these requests about its resource have left. */
+    static List<JournalSpace.Gap> gaps(Snapshot snapshot, ResourceKey key, List<DroppedHistory> requests)
             throws SQLException {
         List<JournalSpace.Gap> gaps = new ArrayList<>();
         long[] number = {0};
@@ -108,8 +108,8 @@ record HistoryDropper(Database database, JournalReader reader, DatabaseDisk disk
             long next = row.getLong(2);
             long previous = revision[0];
             if (row.getLong(1) != number[0] + 1 && !row.getBoolean(3)) {
-                orders.stream()
-                        .filter(order -> order.after() < next && previous < order.upTo())
+                requests.stream()
+                        .filter(request -> request.after() < next && previous < request.upTo())
                         .mapToLong(DroppedHistory::after)
                         .min()
                         .ifPresent(after -> gaps.add(new JournalSpace.Gap(Math.max(previous, after), next)));

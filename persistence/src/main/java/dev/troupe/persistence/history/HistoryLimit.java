@@ -83,15 +83,15 @@ final class HistoryLimit {
         return usage;
     }
 
-    List<DroppedHistory> orders() throws SQLException {
+    List<DroppedHistory> requests() throws SQLException {
         try (Connection connection = database.pooled()) {
-            return DropOrders.read(connection, Snapshot.compacted(connection));
+            return DropRequests.read(connection, Snapshot.compacted(connection));
         }
     }
 
     /** Does what is due. While the journal is small, that takes two short queries. */
     synchronized void run() throws SQLException {
-        executeOrders();
+        executeRequests();
         count();
         boolean nearReserve = disk.nearsReserve();
         shrinks = nearReserve && !wasNearReserve ? SHRINKS : shrinks;
@@ -100,7 +100,7 @@ final class HistoryLimit {
             resting = RESTING_RUNS;
             if (reduce()) {
                 resting = 0;
-                executeOrders();
+                executeRequests();
                 count();
             }
         }
@@ -111,14 +111,14 @@ final class HistoryLimit {
         shrinks = Math.max(0, shrinks - 1);
     }
 
-    private long executeOrders() throws SQLException {
-        List<DroppedHistory> orders = orders();
-        executed.retainAll(orders);
+    private long executeRequests() throws SQLException {
+        List<DroppedHistory> requests = requests();
+        executed.retainAll(requests);
         long deleted = 0;
-        for (DroppedHistory order : orders) {
-            if (!executed.contains(order)) {
-                deleted += new HistoryDropper(database, reader, disk).execute(order);
-                executed.add(order);
+        for (DroppedHistory request : requests) {
+            if (!executed.contains(request)) {
+                deleted += new HistoryDropper(database, reader, disk).execute(request);
+                executed.add(request);
                 ledger = new HistoryLedger(bytes());
             }
         }
@@ -168,12 +168,12 @@ final class HistoryLimit {
         try (Snapshot snapshot = reader.snapshot()) {
             ledger = new HistoryLedger(bytes());
             ledger.follow(snapshot);
-            if (excess() == 0 || !executed.containsAll(orders())) {
+            if (excess() == 0 || !executed.containsAll(requests())) {
                 return true;
             }
             Optional<HistoryDropper.Plan> plan = planForNoisiest(snapshot);
             if (plan.isPresent()) {
-                order(plan.get(), snapshot.extent().head());
+                request(plan.get(), snapshot.extent().head());
                 return true;
             }
         }
@@ -211,18 +211,18 @@ final class HistoryLimit {
         return Optional.empty();
     }
 
-    private void order(HistoryDropper.Plan plan, long head) {
-        DroppedHistory order = plan.order();
-        WriteJob job = new WriteJob(List.of(DropOrders.row(order, head)));
+    private void request(HistoryDropper.Plan plan, long head) {
+        DroppedHistory request = plan.request();
+        WriteJob job = new WriteJob(List.of(DropRequests.row(request, head)));
         writer.submit(job);
         job.done().join();
         LOG.warn(
                 "dropping {} of history: changes of {} by {} between the revisions {} and {}",
                 SpaceReport.mebibytes(plan.bytes()),
-                order.resource(),
-                order.writers(),
-                order.after(),
-                order.upTo());
+                request.resource(),
+                request.writers(),
+                request.after(),
+                request.upTo());
     }
 
     /** Drops all history of a user that can go, and returns the number of deleted rows. */
@@ -235,10 +235,10 @@ final class HistoryLimit {
                         ? HistoryDropper.plan(snapshot, each.resource(), List.of(user), Long.MAX_VALUE)
                         : Optional.empty();
                 if (plan.isPresent()) {
-                    order(plan.get(), reader.head());
+                    request(plan.get(), reader.head());
                 }
             }
         }
-        return executeOrders();
+        return executeRequests();
     }
 }

@@ -141,19 +141,19 @@ public final class JournalRoom implements JournalSpace, AutoCloseable {
 
     @Override
     public List<DroppedHistory> dropped() {
-        return answer(limit::orders);
+        return answer(limit::requests);
     }
 
     @Override
     public List<Gap> gaps(ResourceKey key) {
-        List<DroppedHistory> orders = dropped().stream()
-                .filter(order -> order.resource().equals(key.resource()))
+        List<DroppedHistory> requests = dropped().stream()
+                .filter(request -> request.resource().equals(key.resource()))
                 .toList();
-        return orders.isEmpty()
+        return requests.isEmpty()
                 ? List.of()
                 : answer(() -> {
                     try (Snapshot snapshot = parts.reader().snapshot()) {
-                        return HistoryDropper.gaps(snapshot, key, orders);
+                        return HistoryDropper.gaps(snapshot, key, requests);
                     }
                 });
     }

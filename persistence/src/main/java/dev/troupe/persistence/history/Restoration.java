@@ -242,7 +242,7 @@ public final class Restoration {
             // Once for all rows instead of once per row.
             Sql.execute(connection, "ALTER TABLE event_journal DISABLE TRIGGER keep_live_objects");
             long rows = insert(connection, reader);
-            List<DroppedHistory> dropped = DropOrders.read(connection, reader.compacted());
+            List<DroppedHistory> dropped = DropRequests.read(connection, reader.compacted());
             revocations.read(connection);
             RestoredMoment past = new RestoredMoment(connection);
             PointInTime moment = options.moment();
@@ -259,7 +259,7 @@ public final class Restoration {
                     "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted()
                             + ", forgotten_swept = 0; UPDATE troupe_forgotten SET revision = 0, without_upgrade = false");
             List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
-            List<String> incomplete = DropOrders.restore(connection, dropped, reader.compacted(), head);
+            List<String> incomplete = DropRequests.restore(connection, dropped, reader.compacted(), head);
             List<String> revoked = RevocationWriter.repeat(connection, cipher, revocations, head, erased);
             connection.commit();
             Sql.execute(connection, "ANALYZE event_journal");

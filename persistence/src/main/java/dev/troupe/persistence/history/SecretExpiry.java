@@ -19,7 +19,7 @@ final class SecretExpiry {
     private final Duration retention;
     private final Instant now;
     private final ToLongFunction<Duration> oldUpTo;
-    private final Set<String> orders = new HashSet<>();
+    private final Set<String> requests = new HashSet<>();
     private final Set<String> erased = new HashSet<>();
     private final Map<String, Instant> kept = new HashMap<>();
 
@@ -49,7 +49,7 @@ final class SecretExpiry {
     boolean erases(Header row) {
         String name = row.persistenceId();
         if (SecretErasure.isOrder(name)) {
-            orders.add(name);
+            requests.add(name);
         }
         if (row.isDeletion() && !erased.contains(name)) {
             if (isKept(row)) {
@@ -80,8 +80,8 @@ final class SecretExpiry {
         return (keep.isPositive() || deletion.isPruned())
                 && !deletion.isErased()
                 && !SecretErasure.isOrder(deletion.persistenceId())
-                && !orders.contains(SecretErasure.ALL.path())
-                && !orders.contains(SecretErasure.of(deletion.revision()).path())
+                && !requests.contains(SecretErasure.ALL.path())
+                && !requests.contains(SecretErasure.of(deletion.revision()).path())
                 && !isOver(deletion.revision(), deletion.written(), time(deletion));
     }
 

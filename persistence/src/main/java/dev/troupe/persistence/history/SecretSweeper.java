@@ -91,14 +91,14 @@ public final class SecretSweeper implements AutoCloseable {
     public void committed(List<CommittedRow> rows) {
         for (CommittedRow row : rows) {
             if (SecretErasure.isOrder(row.persistenceId())) {
-                ordered();
+                erasureRequested();
             } else if (deletesSecret(row)) {
                 deleted(row.persistenceId());
             }
         }
     }
 
-    private synchronized void ordered() {
+    private synchronized void erasureRequested() {
         if (!isOrdered && !thread.isShutdown()) {
             isOrdered = true;
             thread.schedule(this::sweepOrdered, DELAY_MILLIS, TimeUnit.MILLISECONDS);

@@ -56,8 +56,8 @@ final class Verification {
     }
 
     VerificationResult run() throws SQLException {
-        DropOrders.read(snapshot.connection(), snapshot.extent().compacted())
-                .forEach(order -> dropped.merge(order.resource(), order.upTo(), Math::max));
+        DropRequests.read(snapshot.connection(), snapshot.extent().compacted())
+                .forEach(request -> dropped.merge(request.resource(), request.upTo(), Math::max));
         long objects = live.size();
         String[] name = {""};
         long[] number = {0};

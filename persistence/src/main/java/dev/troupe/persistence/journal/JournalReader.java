@@ -16,8 +16,8 @@ public final class JournalReader {
     public static final String ROW =
             "ordering, persistence_id, sequence_number, event_ser_id, event_ser_manifest, event_payload";
 
-    /** The persistence id of the rows that order to drop history. Their sequence numbers are the heads at their times. */
-    public static final String DROP_ORDERS = "troupe-dropped-history";
+    /** The persistence id of the rows that request a drop of history. Their sequence numbers are the heads at their times. */
+    public static final String DROP_REQUESTS = "troupe-dropped-history";
 
     private final Database database;
     private final RowCipher cipher;
@@ -47,7 +47,7 @@ public final class JournalReader {
         return Sql.number(
                 connection,
                 "SELECT greatest(compacted,"
-                        + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = '" + DROP_ORDERS
+                        + " (SELECT max(sequence_number) FROM event_journal WHERE persistence_id = '" + DROP_REQUESTS
                         + "'),"
                         + " (SELECT coalesce(max(marker), 0) FROM troupe_restoration)) FROM troupe_history");
     }

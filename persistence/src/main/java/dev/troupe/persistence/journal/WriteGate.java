@@ -127,7 +127,7 @@ public final class WriteGate {
                         < before.metadata().finalizers().size();
     }
 
-    /** Troupe's own objects include the revoked certificates, and the orders to erase kept Secrets. */
+    /** Troupe's own objects include the revoked certificates, and the requests to erase kept Secrets. */
     private static boolean keepsClusterAlive(JournalEntry entry, boolean person) {
         ResourceKey key = entry.key();
         if (!person) {
