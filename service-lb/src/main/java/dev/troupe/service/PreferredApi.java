@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides which API server this node's connections to the Service {@code kubernetes} prefer: that of the control node that has the
- * objects, as long as it accepts connections from here (ADR 139).
+ * objects, as long as it accepts connections from here (ADR 122).
  *
  * <p>A node never prefers its own API server. Its packet rules outlive its JVM, and would then lead all connections to a closed port.
  */

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns the claims of volumes whose loop devices cannot have direct I/O (ADR 140). Its check also turns that on for the devices
+ * Warns the claims of volumes whose loop devices cannot have direct I/O (ADR 136). Its check also turns that on for the devices
  * that an older release has left running.
  */
 final class DirectIoWatch {

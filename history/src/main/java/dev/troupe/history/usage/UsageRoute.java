@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/** {@code GET /troupe/usage?object=KIND/NAME}: the usage of an object in a period (docs/history/usage.md#the-api). */
+/** {@code GET /troupe/usage?object=KIND/NAME}: the usage of an object in a period (docs/reference/history-api.md#usage). */
 public final class UsageRoute implements HistoryRoute {
     private static final List<Long> STEPS = List.of(10L, 30L, 60L, 120L, 300L, 600L, 1200L, 1800L);
     private static final int MAX_STEPS = 500;

@@ -125,7 +125,7 @@ public final class ServiceSpecs {
         return addresses;
     }
 
-    /** The entries of its status that give it ports at nodes' own addresses. No version announces these (ADR 15). */
+    /** The entries of its status that give it ports at nodes' own addresses. No version announces these (ADR 116). */
     public static List<JsonNode> onNodes(JsonNode service) {
         List<JsonNode> withPorts = service.at("/status/loadBalancer/ingress").findParents("ports");
         return withPorts.stream()

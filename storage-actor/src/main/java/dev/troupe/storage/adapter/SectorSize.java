@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The sectors of the loop device below a file system (ADR 140). They are chosen when it is created, and never change, because its
+ * The sectors of the loop device below a file system (ADR 136). They are chosen when it is created, and never change, because its
  * blocks and its applications may rely on them. Its label records them, so every copy of the file has the same.
  */
 enum SectorSize {

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a node keeps volumes and copies, so that they share their unchanged blocks (ADR 117). The Btrfs pool is created at the first
+ * Where a node keeps volumes and copies, so that they share their unchanged blocks (ADR 102). The Btrfs pool is created at the first
  * need. The XFS pool is that of earlier releases, and of machines without Btrfs.
  */
 public final class CopyPool {

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link ObjectClient} that decides a write of a custom object in the version that its request names (ADR 126). It reads the
+ * An {@link ObjectClient} that decides a write of a custom object in the version that its request names (ADR 24). It reads the
  * object, converts it to that version, runs the engine, and sends the result to the entity in the storage version. If the object
  * has changed meanwhile, it starts again, until the request's deadline.
  */

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Serves a cluster's web page and API on 127.0.0.1, to the one browser that has opened {@link #link} (ADR 71). A
+ * Serves a cluster's web page and API on 127.0.0.1, to the one browser that has opened {@link #link} (ADR 44). A
  * connection carries one request.
  */
 public final class PageProxy implements AutoCloseable {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The order in which a node's own data gives way on a full disk (ADR 127): what can be had again goes first. What is not listed
+ * The order in which a node's own data gives way on a full disk (ADR 119): what can be had again goes first. What is not listed
  * never gives way, such as volumes, the snapshots that users have taken, pushed and pinned images, and the week of usage.
  */
 public final class ReclaimOrder {

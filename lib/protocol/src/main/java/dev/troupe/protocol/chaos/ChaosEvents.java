@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores a span as Events, one for each subject, and reads it from their rows in the journal (ADR 128). */
+/** Stores a span as Events, one for each subject, and reads it from their rows in the journal (ADR 131). */
 public final class ChaosEvents {
     /** Runs write as this user, whom only administrators may impersonate. The same Event from anybody else is no span. */
     public static final UserInfo AUTHOR = UserInfo.system("chaos");

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the guard must remember across failovers about one workload or namespace. It is stored as JSON (ADR 112),
- * which the previous release must be able to read (ADR 120).
+ * which the previous release must be able to read (ADR 112).
  *
  * @param author of the annotation that asks for the guard
  * @param pauseAuthor of the annotation that asks to pause syncs
