@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** {@code troupe change-endpoint} at a running control node. */
 class ITChangeEndpoint {
     @Test
-    void theNodeExecutesTheOrderAndAnEarlierVersionIsNamed() throws Exception {
+    void theNodeExecutesTheOrderAndNamesANodeThatIsAway() throws Exception {
         try (FirstNode first = new FirstNode()) {
             Administrator api =
                     new Administrator(Credentials.read(first.etc("k01").resolve("admin.conf")));

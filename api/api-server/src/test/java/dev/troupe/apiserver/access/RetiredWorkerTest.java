@@ -1,0 +1,37 @@
+package dev.troupe.apiserver.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.apiserver.ServerFixture;
+import dev.troupe.apiserver.WorkerFixture;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A worker whose Node was last reported by Troupe 0.1.0. */
+final class RetiredWorkerTest {
+    private static final String STATUS = "/api/v1/nodes/w1/status";
+
+    private static String ready(String field) {
+        return "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\"}]," + field + "}}";
+    }
+
+    @Test
+    void becomesReadyOnlyAfterItsUpgrade(@TempDir Path directory) throws Exception {
+        try (ServerFixture server = new ServerFixture();
+                WorkerFixture worker = new WorkerFixture(server, directory, "w1")) {
+            var node = WorkerFixture.object("Node", "", "w1");
+            node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
+            server.cluster.put(node);
+
+            HttpResponse<String> old = worker.merge(STATUS, ready("\"nodeInfo\":{\"bootID\":\"second\"}"));
+            assertThat(old.statusCode()).isEqualTo(403);
+            assertThat(old.body()).contains("runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+
+            HttpResponse<String> upgraded =
+                    worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion4\"]"));
+            assertThat(upgraded.statusCode()).as(upgraded.body()).isEqualTo(200);
+        }
+    }
+}
