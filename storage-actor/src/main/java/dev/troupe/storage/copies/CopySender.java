@@ -176,7 +176,7 @@ final class CopySender implements VolumeExchange {
         List<VolumeCopy> unit = Stream.concat(
                         Stream.of(copy), question.others().keySet().stream().map(name -> allowed(copy.node(), name)))
                 .toList();
-        if (CopyAgenda.units(unit).size() > 1
+        if (CopyAgenda.groups(unit).size() > 1
                 || question.others().containsKey(copy.name())
                 || (!question.standby().isEmpty()
                         && !allowed(copy.node(), question.standby())
