@@ -30,7 +30,8 @@ public final class CopyEviction {
     /** Whether these are standby copies that their source could fill again. */
     public static boolean isRenewable(List<VolumeCopy> group) {
         return group.stream()
-                .allMatch(copy ->
-                        copy.purpose() == Purpose.STANDBY && CopyState.isPeriodic(copy) && copy.phase() == Phase.READY);
+                .allMatch(copy -> copy.purpose() == Purpose.STANDBY
+                        && LocalCopyState.isPeriodic(copy)
+                        && copy.phase() == Phase.READY);
     }
 }

@@ -46,7 +46,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     public record Member(VolumeCopy copy, CopyOnDisk state, boolean hasVolume) {}
 
     /**
-     * Plans each member by its {@link CopyState}, and then one transfer for all members that need their source.
+     * Plans each member by its {@link LocalCopyState}, and then one transfer for all members that need their source.
      *
      * @param copiesOfNode all VolumeCopies of this node
      * @param targetSince since when the node has used its present backup target
@@ -55,9 +55,9 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         CopyPlan plan = done();
         List<VolumeCopy> toTransfer = new ArrayList<>();
         for (Member member : group) {
-            CopyState state = CopyState.of(member.copy(), member.state());
+            LocalCopyState state = LocalCopyState.of(member.copy(), member.state());
             plan = plan.and(ofMember(member, state, now));
-            if (state == CopyState.NEEDS_SOURCE) {
+            if (state == LocalCopyState.NEEDS_SOURCE) {
                 toTransfer.add(member.copy());
             }
         }
@@ -79,7 +79,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         return plan.and(fetch(toTransfer, now));
     }
 
-    private static CopyPlan ofMember(Member member, CopyState state, Instant now) {
+    private static CopyPlan ofMember(Member member, LocalCopyState state, Instant now) {
         VolumeCopy copy = member.copy();
         return switch (state) {
             case DISCARDING -> discard(member).and(done(new DeleteFiles(copy), Report.of(copy, Phase.DISCARDED, "")));
@@ -102,7 +102,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
                 .map(VolumeCopy::volume)
                 .toList();
         return group.stream()
-                .filter(copy -> copy.purpose() == Purpose.STANDBY && CopyState.isPeriodic(copy))
+                .filter(copy -> copy.purpose() == Purpose.STANDBY && LocalCopyState.isPeriodic(copy))
                 .anyMatch(standby -> arriving.contains(standby.volume()));
     }
 
@@ -163,7 +163,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     }
 
     private static Instant nextRenewal(VolumeCopy copy, Instant last) {
-        return CopyState.isPeriodic(copy) ? last.plus(copy.interval()) : Instant.MAX;
+        return LocalCopyState.isPeriodic(copy) ? last.plus(copy.interval()) : Instant.MAX;
     }
 
     private static CopyPlan useAll(List<VolumeCopy> group) {

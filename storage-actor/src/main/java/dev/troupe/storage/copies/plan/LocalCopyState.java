@@ -7,7 +7,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 
 /** Where a VolumeCopy stands, as its object and its node's disk tell. {@link CopyPlan} has the actions for each state. */
-enum CopyState {
+enum LocalCopyState {
     /** Its files are to be deleted. */
     DISCARDING,
     /** It has no files. It only reports whether the node has the volume itself. */
@@ -25,7 +25,7 @@ enum CopyState {
     /** It needs its first content, or newer content, from its source. */
     NEEDS_SOURCE;
 
-    static CopyState of(VolumeCopy copy, CopyOnDisk disk) {
+    static LocalCopyState of(VolumeCopy copy, CopyOnDisk disk) {
         if (copy.isToBeDiscarded()) {
             return DISCARDING;
         }
@@ -41,7 +41,7 @@ enum CopyState {
         };
     }
 
-    private static CopyState withFile(VolumeCopy copy) {
+    private static LocalCopyState withFile(VolumeCopy copy) {
         boolean needsLastChanges = copy.install() == Install.LATEST;
         if (isPeriodic(copy) || copy.purpose() == Purpose.BACKUP || needsLastChanges) {
             return NEEDS_SOURCE;
@@ -49,7 +49,7 @@ enum CopyState {
         return COMPLETE;
     }
 
-    private static CopyState withoutFile(VolumeCopy copy) {
+    private static LocalCopyState withoutFile(VolumeCopy copy) {
         boolean standsForBackup =
                 copy.purpose() == Purpose.SNAPSHOT && !copy.sourceBackup().isEmpty();
         if (standsForBackup) {
