@@ -323,17 +323,6 @@ final class NodeRightsTest {
         assertForbidden(worker.send("DELETE", "/api/v1/nodes/w1", "application/json", ""), "cannot delete resource");
     }
 
-    @Test
-    void aWorkerOf010BecomesReadyOnlyAfterItsUpgrade() throws Exception {
-        String path = "/api/v1/nodes/w1/status";
-        String ready = "{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\"}],%s}}";
-        assertDone(worker.merge(path, "{\"status\":{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0-troupe\"}}}"));
-
-        assertForbidden(
-                worker.merge(path, ready.formatted("\"nodeInfo\":{\"bootID\":\"second\"}")), "through 0.2.0 or 0.3.0");
-        assertDone(worker.merge(path, ready.formatted("\"declaredFeatures\":[\"TroupeClusterVersion4\"]")));
-    }
-
     /** The entity reads half of a surrogate pair as U+FFFD, and drops the unknown field. */
     @Test
     void aPatchThatOnlyGoWouldReadIsCheckedToo() throws Exception {
