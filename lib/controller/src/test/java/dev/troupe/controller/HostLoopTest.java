@@ -19,6 +19,8 @@ class HostLoopTest {
     private final List<String> callbacks = new ArrayList<>();
     private boolean hasWork = true;
     private BehaviorTestKit<String> actor;
+
+    @SuppressWarnings("NullAway.Init") // the setup of the actor assigns it
     private HostLoop<String> loop;
 
     @BeforeEach
