@@ -116,7 +116,10 @@ public final class Migrations {
         }
     }
 
-    /** The version that all members have for good once the upgrade to this schema is finished, because older ones cannot start. */
+    /**
+     * Returns the version that all members have for good once the upgrade to this schema is finished. Members with an older schema
+     * cannot start then. The last release of 0.1.0 has the first schema too, but no current member starts beside it.
+     */
     public static ClusterVersion guaranteedBy(int finishedSchema) {
         return new ClusterVersion(Objects.requireNonNull(MEMBER_VERSIONS.floorEntry(finishedSchema))
                 .getValue());

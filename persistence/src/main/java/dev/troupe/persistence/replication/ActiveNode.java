@@ -6,8 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The oldest control node has the API's address and the singletons. This decides whether it also gets the lead of the log and the
- * shards, so that a write makes no hop before it is replicated (ADR 122). Thread-safe.
+ * The oldest control node, which has been a member of the Pekko cluster for the longest time, has the API's address and the
+ * singletons. This class decides whether it also gets the lead of the log, and the shards with the entities of the API's objects. A
+ * write then makes no hop before it is replicated (ADR 122). Thread-safe.
  */
 public final class ActiveNode {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveNode.class);
@@ -18,15 +19,17 @@ public final class ActiveNode {
     private static final int LASTING_SHORTAGE_REPORTS = 3;
 
     private static final double BUSY_CPU = 0.85;
-    private static final double QUIET = 0.6;
     private static final double FULL_HEAP = 0.7;
+
+    /** A node whose processors are less busy than this has time to spare. It is quiet if its heap is also less full. */
+    private static final double QUIET_LOAD = 0.6;
 
     private final BooleanSupplier leads;
     private final DoubleSupplier lowestCpu;
     private double cpu;
     private boolean ledAtLastReport;
     private int shortageReports;
-    private LeadClaim claim = LeadClaim.none();
+    private LeadClaim claim = LeadClaim.waiting();
     private ShardRoom room = new ShardRoom.Enough();
 
     /** @param lowestCpu gives the lowest load of the processors among the members that serve and have told their load */
@@ -57,7 +60,7 @@ public final class ActiveNode {
     private void updateRoom(boolean isOldest, double usedCpu, double usedHeap) {
         boolean lacksMemory = usedHeap > FULL_HEAP;
         // Spreading the shards frees processor time only if another member has some to spare.
-        boolean lacksCpu = usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < QUIET;
+        boolean lacksCpu = usedCpu > BUSY_CPU && lowestCpu.getAsDouble() < QUIET_LOAD;
         if (isOldest && (lacksMemory || lacksCpu)) {
             shortageReports++;
         } else {
@@ -69,7 +72,7 @@ public final class ActiveNode {
                     "the objects spread over all control nodes, because this one is short of {}",
                     lacksMemory ? "memory" : "processor time");
         }
-        boolean isBusy = Math.max(usedCpu, usedHeap) > QUIET;
+        boolean isBusy = Math.max(usedCpu, usedHeap) > QUIET_LOAD;
         room = room.afterReport(hasLastingShortage, isBusy);
     }
 
@@ -84,10 +87,12 @@ public final class ActiveNode {
         return room instanceof ShardRoom.Enough;
     }
 
+    /** The other members are told this, and the leader then hands the lead over. */
     synchronized boolean wantsLead() {
         return claim instanceof LeadClaim.Claiming;
     }
 
+    /** Returns the last reported load of the processors, which the other members are told. */
     synchronized double cpu() {
         return cpu;
     }

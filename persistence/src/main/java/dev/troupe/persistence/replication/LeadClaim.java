@@ -5,8 +5,8 @@ package dev.troupe.persistence.replication;
  *
  * <pre>
  * Resting ── ten minutes as the oldest ──▶ Waiting ── three reports as the oldest ──▶ Claiming
- * any state ── has lost the lead, or its disk is slow ──▶ Resting
- * any state ── is not the oldest ──▶ Waiting, from the beginning
+ * any state ── the oldest node has lost the lead, or its disk is slow ──▶ Resting
+ * any state, also Resting ── is not the oldest ──▶ Waiting, from the beginning
  * </pre>
  */
 sealed interface LeadClaim {
@@ -22,7 +22,7 @@ sealed interface LeadClaim {
     /** The node asks for the lead, or has it. */
     record Claiming() implements LeadClaim {}
 
-    static LeadClaim none() {
+    static LeadClaim waiting() {
         return new Waiting(0);
     }
 
@@ -32,14 +32,14 @@ sealed interface LeadClaim {
 
     default LeadClaim afterReport(boolean isOldest, boolean hasLostLead) {
         if (!isOldest) {
-            return none();
+            return waiting();
         }
         if (hasLostLead) {
             return resting();
         }
         return switch (this) {
             case Resting(int left) when left > 1 -> new Resting(left - 1);
-            case Resting _ -> none();
+            case Resting _ -> waiting();
             case Waiting(int reports) when reports + 1 < STEADY_REPORTS -> new Waiting(reports + 1);
             case Waiting _, Claiming _ -> new Claiming();
         };

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Shows each behaviour of Ratis that Troupe works around. If a test fails after an update of Ratis, the workaround that ADR 53
- * names for it can go.
+ * Shows each behaviour of Ratis that Troupe works around. If a test fails after an update of Ratis, the workaround that
+ * docs/reference/ratis.md names for it can go.
  */
 @Isolated("members that starve elect each other in circles")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)

@@ -8,6 +8,7 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.ShutdownNotice;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -125,6 +126,10 @@ public final class NodeHealthPlan {
             }
             case AWAY, UNKNOWN -> desired.put(UNREACHABLE + ":NoSchedule", "");
             case HERE -> {
+                // Its reports are refused, so its conditions do not keep pods away.
+                if (ClusterVersion.isRetired(node)) {
+                    desired.put(NOT_READY + ":NoSchedule", "");
+                }
                 if (node.status().condition("Ready").isFalse()) {
                     desired.put(NOT_READY + ":NoSchedule", "");
                     // An agent that shuts down ends its pods itself, and some of them are to run again after the boot.

@@ -42,6 +42,19 @@ class NodeHealthPlanTest {
     }
 
     @Test
+    void aNodeOf010GetsNoPodsUntilItIsUpgraded() {
+        ObjectNode node = tree("Unknown", "[]");
+        node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
+        assertThat(taints(Objects.requireNonNull(
+                        NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
+                .containsExactly("node.kubernetes.io/not-ready:NoSchedule");
+
+        node.withArray("/status/declaredFeatures").add("TroupeClusterVersion4");
+        assertThat(NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))
+                .isNull();
+    }
+
+    @Test
     void aNodeThatAwaitsItsNetworkPluginLosesNoPods() {
         ObjectNode node = tree("False", "[]");
         ((ObjectNode) node.at("/status/conditions/1")).put("message", NodeView.NO_NETWORK + ": NetworkReady=false");
