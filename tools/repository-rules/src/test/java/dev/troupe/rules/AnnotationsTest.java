@@ -44,7 +44,7 @@ class AnnotationsTest {
               is listed, `false` and `no` mean the same.
             - A time has the units `d`, `h`, `m`, `s` or `ms`, as in `90s`, `1.5h` or `1d12h`.
             - A value that is not understood is ignored. Where that would be unsafe, it is read as the column "otherwise" says. Existing snapshots, backups
-              and standby copies [go on as before](../workloads/snapshots.md#mistyped-schedules).
+              and standby copies [go on as before](local-volumes.md#mistyped-schedules).
 
             ## Annotations that you set
 
