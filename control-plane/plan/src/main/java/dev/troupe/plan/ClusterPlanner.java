@@ -2,6 +2,7 @@ package dev.troupe.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.resource.ResourceRegistry;
@@ -16,6 +17,7 @@ import dev.troupe.plan.report.StateComparison;
 import dev.troupe.plan.report.Workloads;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.simulation.PlanRequest;
 import dev.troupe.protocol.simulation.Planner;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +61,7 @@ public final class ClusterPlanner implements Planner {
         }
         // Not a virtual thread: it would keep its carrier from the admission of real writes.
         return CompletableFuture.supplyAsync(
-                        () -> plan(PlanRequest.parse(request), new CallerRights(caller, authorizer)),
+                        () -> plan(PlanRequestParser.parse(request), new CallerRights(caller, authorizer)),
                         task -> Thread.ofPlatform().daemon().name(THREAD).start(task))
                 .whenComplete((_, _) -> places.release());
     }
@@ -99,7 +101,7 @@ public final class ClusterPlanner implements Planner {
                 CopyState tried = copy.settle();
                 new StateComparison(after, tried, Set.of(), new Workloads(readable, tried)).addPodsThatDoNotRun(report);
             }
-            return report.toJson(copy.origin());
+            return Json.toTree(report.toReport(copy.origin()));
         }
     }
 

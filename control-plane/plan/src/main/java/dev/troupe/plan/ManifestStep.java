@@ -21,6 +21,8 @@ import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanReport.ObjectEntry;
+import dev.troupe.protocol.simulation.PlanRequest;
 import dev.troupe.workload.plan.PodFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,10 +124,11 @@ final class ManifestStep {
         WriteResponse response = written.resultNow();
         applied.add(key);
         boolean same = before != null && content(before).equals(content(response.object()));
-        ObjectNode entry = report.object(subject, same ? "unchanged" : before == null ? "created" : "changed");
+        String result = before == null ? ObjectEntry.CREATED : ObjectEntry.CHANGED;
+        int position = report.object(subject, same ? ObjectEntry.UNCHANGED : result);
         List<String> warnings = new ArrayList<>(response.warnings());
         if (key.resource().equals(Resources.INGRESSES)) {
-            warnings.removeAll(ingresses.add(response.object(), subject, entry, copy.feed()));
+            warnings.removeAll(ingresses.add(response.object(), subject, position, copy.feed()));
         }
         warnings.forEach(warning -> report.add(FindingType.WARNING, subject, warning));
         if (same) {
@@ -164,7 +167,7 @@ final class ManifestStep {
     }
 
     private void refuse(FindingSubject subject, String message) {
-        report.object(subject, "refused");
+        report.object(subject, ObjectEntry.REFUSED);
         report.add(FindingType.REFUSED, subject, message);
     }
 

@@ -1,6 +1,5 @@
 package dev.troupe.plan;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.plan.report.FindingSubject;
 import dev.troupe.plan.report.PlanReporter;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -15,12 +14,12 @@ import java.util.List;
 final class PlannedIngresses {
     private final List<Planned> all = new ArrayList<>();
 
-    /** @param entry its own among the report's objects */
-    private record Planned(StoredObject ingress, FindingSubject subject, ObjectNode entry) {}
+    /** @param position its place among the report's objects */
+    private record Planned(StoredObject ingress, FindingSubject subject, int position) {}
 
     /** Returns the warnings of admission that {@link #report} replaces. */
-    List<String> add(StoredObject ingress, FindingSubject subject, ObjectNode entry, ChangeFeed feed) {
-        all.add(new Planned(ingress, subject, entry));
+    List<String> add(StoredObject ingress, FindingSubject subject, int position, ChangeFeed feed) {
+        all.add(new Planned(ingress, subject, position));
         return problems(ingress, feed).stream()
                 .map(IngressProblems.Problem::message)
                 .toList();
@@ -41,7 +40,7 @@ final class PlannedIngresses {
                 served = closed ? "to nobody" : "in part";
             }
             if (IngressClasses.isOurs(each.ingress().view(), feed)) {
-                each.entry().put("served", served);
+                report.served(each.position(), served);
             }
         }
     }

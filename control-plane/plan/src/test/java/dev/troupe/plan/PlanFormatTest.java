@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Json;
 import dev.troupe.plan.report.FindingSubject;
 import dev.troupe.plan.report.PlanReporter;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanRequest;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +39,8 @@ class PlanFormatTest {
                     """);
             ObjectNode request = PlannedCluster.applying(POD.formatted("new", "node-2"));
             request.putArray("drain").add("node-1");
-            assertThat(withoutRevision(cluster.plan(request, PlannedCluster.ADMIN))).isEqualTo("""
+            assertThat(withoutRevision(cluster.plan(request, PlannedCluster.ADMIN)))
+                    .isEqualTo("""
                     {"objects":[{"kind":"Pod","namespace":"shop","name":"new","result":"created"}],"workloads":[\
                     {"kind":"Pod","namespace":"shop","name":"old","restart":0,"start":0,"stop":1,\
                     "stoppedPods":[{"name":"old","node":"node-1"}],"startedOn":{}},\
@@ -53,12 +57,21 @@ class PlanFormatTest {
     }
 
     @Test
+    void theServerReadsTheRequestThatTheCommandWrites() throws IOException {
+        PlanRequest request = new PlanRequest("", List.of(), List.of("a"), List.of(), "shop");
+        assertThat(Json.mapper().writeValueAsString(request)).isEqualTo("""
+                {"fieldManager":"","objects":[],"drain":["a"],"lose":[],"namespace":"shop"}""");
+        assertThat(PlanRequestParser.parse(Json.mapper().writeValueAsBytes(request)))
+                .isEqualTo(request);
+    }
+
+    @Test
     void anEmptyNamespaceIsLeftOutButAnEmptyMessageIsNot() {
         PlanReporter report = new PlanReporter();
         FindingSubject node = new FindingSubject("Node", "", "a");
         report.object(node, "changed");
         report.addPod(FindingType.WARNING, node, "");
-        assertThat(report.toJson(0)).hasToString("""
+        assertThat(Json.toTree(report.toReport(0))).hasToString("""
                 {"revision":0,"objects":[{"kind":"Node","name":"a","result":"changed"}],"workloads":[],"problems":[],\
                 "warnings":[{"type":"warning","kind":"Node","name":"a","pods":1,"message":""}]}""");
     }

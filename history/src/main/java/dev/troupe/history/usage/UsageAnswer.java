@@ -5,6 +5,10 @@ import dev.troupe.api.Json;
 import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageQuery;
+import dev.troupe.protocol.usage.UsageReport;
+import dev.troupe.protocol.usage.UsageReport.MissingNode;
+import dev.troupe.protocol.usage.UsageReport.Point;
+import dev.troupe.protocol.usage.UsageReport.Series;
 import dev.troupe.protocol.usage.UsageSource;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,7 +47,7 @@ final class UsageAnswer {
     private Map<String, String> labels(UsageSource source) {
         String own = query.namespace() + '/';
         return switch (source.type()) {
-            case CONTAINER -> Map.of("pod", source.name(), "container", source.part());
+            case CONTAINER -> Map.of(Series.POD, source.name(), Series.CONTAINER, source.part());
             case CLAIM -> Map.of("claim", source.part());
             case NODE -> Map.of("node", source.name());
             case ROUTE ->
@@ -55,6 +59,7 @@ final class UsageAnswer {
         };
     }
 
+    /** Writes a {@link UsageReport}. */
     void write(Set<Metric> metrics, OutputStream out) throws IOException {
         JsonGenerator json = Json.mapper().createGenerator(out);
         json.writeStartObject();
@@ -62,13 +67,18 @@ final class UsageAnswer {
         json.writeArrayFieldStart("series");
         for (Metric metric : metrics) {
             for (Map.Entry<Map<String, String>, List<Part>> series : byLabels.entrySet()) {
-                write(json, metric, series.getKey(), merge(metric, series.getValue()));
+                List<Point> points = merge(metric, series.getValue()).entrySet().stream()
+                        .map(step -> point(step.getKey(), step.getValue()))
+                        .toList();
+                if (!points.isEmpty()) {
+                    json.writeObject(new Series(metric.text, series.getKey(), points));
+                }
             }
         }
         json.writeEndArray();
         json.writeArrayFieldStart("missing");
         for (Map.Entry<String, String> node : answers.missing().entrySet()) {
-            json.writeTree(Json.object().put("node", node.getKey()).put("reason", node.getValue()));
+            json.writeObject(new MissingNode(node.getKey(), node.getValue()));
         }
         json.writeEndArray();
         json.writeEndObject();
@@ -88,27 +98,10 @@ final class UsageAnswer {
         return values;
     }
 
-    private static void write(JsonGenerator json, Metric metric, Map<String, String> labels, Map<Long, Double> values)
-            throws IOException {
-        if (values.isEmpty()) {
-            return;
+    private static Point point(long time, double value) {
+        if (value == Math.rint(value)) {
+            return new Point(time, (long) value);
         }
-        json.writeStartObject();
-        json.writeStringField("metric", metric.text);
-        json.writeObjectField("labels", labels);
-        json.writeArrayFieldStart("points");
-        for (Map.Entry<Long, Double> point : values.entrySet()) {
-            double value = point.getValue();
-            json.writeStartArray();
-            json.writeNumber(point.getKey().longValue());
-            if (value == Math.rint(value)) {
-                json.writeNumber((long) value);
-            } else {
-                json.writeNumber(Math.rint(value * DIGITS) / DIGITS);
-            }
-            json.writeEndArray();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+        return new Point(time, Math.rint(value * DIGITS) / DIGITS);
     }
 }

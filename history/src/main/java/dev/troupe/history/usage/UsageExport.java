@@ -105,7 +105,7 @@ public final class UsageExport {
             answers.tables()
                     .forEach((node, table) -> table.series()
                             .forEach((source, points) ->
-                                    LineResponse.line(out, new UsageSeries(node, source, points).json())));
+                                    LineResponse.line(out, new UsageSeries(node, source, points).line())));
         }
     }
 }

@@ -1,15 +1,18 @@
 package dev.troupe.history.usage;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import dev.troupe.protocol.history.HistoryJson;
 import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageSource;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * What one node has measured of one source, as a line of a recording.
@@ -19,46 +22,64 @@ import java.util.TreeMap;
 public record UsageSeries(String node, UsageSource source, Map<Long, UsagePoint> points) {
     private static final List<Measure> MEASURES = List.of(Measure.values());
 
-    /** @throws IllegalArgumentException if the type of the source is unknown */
-    public static UsageSeries read(JsonNode line) {
-        JsonNode json = line.path("usage");
+    /** @param points each has the time, and then the measures that its writer knew, in their order */
+    record Line(
+            @JsonSetter(nulls = Nulls.FAIL) Source usage,
+            @JsonSetter(contentNulls = Nulls.FAIL) List<long[]> points) {}
+
+    /** A {@link UsageSource} and the node that has measured it. */
+    record Source(
+            String node,
+            String type,
+            String namespace,
+            String object,
+            String uid,
+            long created,
+            String part,
+            String owner,
+            String workload) {}
+
+    /** @throws IllegalArgumentException if the type of the source is unknown, or the line is damaged */
+    public static UsageSeries read(JsonNode json) {
+        Line line = HistoryJson.read(json, Line.class);
+        Source usage = line.usage();
         UsageSource source = new UsageSource(
-                UsageSource.Type.valueOf(Json.text(json, "type")),
-                Json.text(json, "namespace"),
-                Json.text(json, "object"),
-                Json.text(json, "uid"),
-                json.path("created").asLong(),
-                Json.text(json, "part"),
-                Json.text(json, "owner"),
-                Json.text(json, "workload"));
+                UsageSource.Type.valueOf(usage.type()),
+                usage.namespace(),
+                usage.object(),
+                usage.uid(),
+                usage.created(),
+                usage.part(),
+                usage.owner(),
+                usage.workload());
         Map<Long, UsagePoint> points = new TreeMap<>();
-        for (JsonNode numbers : line.path("points")) {
+        for (long[] written : line.points()) {
+            // An older recording lacks the later measures, which are then 0.
+            long[] numbers = Arrays.copyOf(written, 1 + MEASURES.size());
             UsagePoint point = new UsagePoint();
             for (int i = 0; i < MEASURES.size(); i++) {
-                point.add(MEASURES.get(i), numbers.path(i + 1).asLong());
+                point.add(MEASURES.get(i), numbers[i + 1]);
             }
-            points.put(numbers.path(0).asLong(), point);
+            points.put(numbers[0], point);
         }
-        return new UsageSeries(Json.text(json, "node"), source, points);
+        return new UsageSeries(usage.node(), source, points);
     }
 
-    ObjectNode json() {
-        ObjectNode line = Json.object();
-        line.putObject("usage")
-                .put("node", node)
-                .put("type", source.type().name())
-                .put("namespace", source.namespace())
-                .put("object", source.object())
-                .put("uid", source.uid())
-                .put("created", source.created())
-                .put("part", source.part())
-                .put("owner", source.owner())
-                .put("workload", source.workload());
-        ArrayNode all = line.putArray("points");
-        points.forEach((time, point) -> {
-            ArrayNode numbers = all.addArray().add(time);
-            MEASURES.forEach(measure -> numbers.add(point.get(measure)));
-        });
-        return line;
+    Line line() {
+        Source usage = new Source(
+                node,
+                source.type().name(),
+                source.namespace(),
+                source.object(),
+                source.uid(),
+                source.created(),
+                source.part(),
+                source.owner(),
+                source.workload());
+        List<long[]> all = new ArrayList<>();
+        points.forEach((time, point) ->
+                all.add(LongStream.concat(LongStream.of(time), MEASURES.stream().mapToLong(point::get))
+                        .toArray()));
+        return new Line(usage, all);
     }
 }

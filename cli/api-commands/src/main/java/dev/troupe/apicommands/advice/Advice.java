@@ -7,16 +7,22 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.limits.LimitDefaults;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanReport;
+import dev.troupe.protocol.simulation.PlanReport.FindingEntry;
+import dev.troupe.protocol.usage.UsageReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The advice for one workload, as a YAML document: a strategic merge patch, after comments that give the reasons. */
 public final class Advice {
-    private static final Set<String> REFUSALS = Set.of("refused", "pods-refused", "no-node");
+    private static final Set<String> REFUSALS =
+            Set.of(FindingType.REFUSED.id(), FindingType.PODS_REFUSED.id(), FindingType.NO_NODE.id());
 
     private final List<String> comments = new ArrayList<>();
 
@@ -27,11 +33,12 @@ public final class Advice {
 
     private Advice() {}
 
-    /** @param usage the workload's week, from {@code /troupe/usage} with {@link #query} */
+    /** @param answer the workload's week, from {@code /troupe/usage} with {@link #query} */
     public static List<String> lines(
-            StoredObject workload, JsonNode usage, PresentPods pods, List<StoredObject> limitRanges, Trial trial)
+            StoredObject workload, JsonNode answer, PresentPods pods, List<StoredObject> limitRanges, Trial trial)
             throws InterruptedException {
         Advice advice = new Advice();
+        UsageReport usage = UsageReport.read(answer);
         String podSpec =
                 workload.kind().equals("CronJob") ? "/spec/jobTemplate/spec/template/spec" : "/spec/template/spec";
         JsonNode pod = workload.tree().at(podSpec);
@@ -39,9 +46,9 @@ public final class Advice {
                 range -> LimitDefaults.apply(range.view(), Json.object().set("spec", pod)));
         ResourceKey key = workload.key();
         advice.comments.add(workload.kind() + ' ' + key.namespace() + '/' + key.name());
-        usage.path("missing")
-                .forEach(node -> advice.comments.add("Node " + Json.text(node, "node")
-                        + " is missing, so nothing is lowered: " + Json.text(node, "reason")));
+        usage.missing()
+                .forEach(node -> advice.comments.add(
+                        "Node " + node.node() + " is missing, so nothing is lowered: " + node.reason()));
         ObjectNode changes = Json.object();
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : pod.path(list)) {
@@ -75,19 +82,20 @@ public final class Advice {
         // A manager that owns no field removes none, so that the apply acts as a patch.
         ObjectNode request = Json.object().put("fieldManager", "troupe-advise");
         request.put("namespace", workload.key().namespace()).putArray("objects").add(manifest);
-        JsonNode report;
+        PlanReport report;
         try {
-            report = trial.plan(request);
+            report = PlanReport.read(trial.plan(request));
         } catch (IOException e) {
             comments.add("The patch was not tried, so its pods may be refused or find no node: " + Failures.text(e));
             return false;
         }
-        for (JsonNode finding : report.findParents("type")) {
-            comments.add("A trial of the patch reports " + Json.text(finding, "type") + " for "
-                    + finding.path("name").asText("a hidden object") + ": " + Json.text(finding, "message"));
+        for (FindingEntry finding : report.findings()) {
+            String name = finding.hidden() ? "a hidden object" : finding.name();
+            comments.add("A trial of the patch reports " + finding.type() + " for " + name + ": "
+                    + Objects.requireNonNullElse(finding.message(), ""));
         }
-        boolean refused = report.findValuesAsText("type").stream().anyMatch(REFUSALS::contains);
-        if (!refused && report.path("workloads").isEmpty() && !workload.kind().equals("CronJob")) {
+        boolean refused = report.findings().stream().map(FindingEntry::type).anyMatch(REFUSALS::contains);
+        if (!refused && report.workloads().isEmpty() && !workload.kind().equals("CronJob")) {
             comments.add("The patch was not tried on a pod, because the workload would start none now.");
         }
         return refused;

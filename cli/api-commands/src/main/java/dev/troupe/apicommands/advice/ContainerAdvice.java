@@ -8,6 +8,7 @@ import dev.troupe.apicommands.access.Columns;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.DeathCause;
 import dev.troupe.protocol.usage.JavaOptions;
+import dev.troupe.protocol.usage.UsageReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class ContainerAdvice {
     /** @param comments gets the reasons */
     ContainerAdvice(
             JsonNode container,
-            JsonNode usage,
+            UsageReport usage,
             PresentPods pods,
             List<StoredObject> limitRanges,
             List<String> comments) {
@@ -46,7 +47,7 @@ final class ContainerAdvice {
         this.name = Json.text(container, "name");
         this.limitRanges = limitRanges;
         this.comments = comments;
-        this.complete = usage.path("missing").isEmpty();
+        this.complete = usage.missing().isEmpty();
         this.cpu = sizing("cpu", Quantity::milliValue);
         this.memory = sizing("memory", Quantity::value);
         List<UsageLine> own = pods.usage(container);

@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.view.ContainerStatusView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.DeathCause;
+import dev.troupe.protocol.usage.UsageReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,7 @@ public record PresentPods(
         for (StoredObject pod : like(template).toList()) {
             // An earlier step may have readings of another pod of this name.
             long created = pod.metadata().creationTimestamp().getEpochSecond();
-            UsageLine.of(readings.apply(pod), Json.text(template, "name"))
+            UsageLine.of(UsageReport.read(readings.apply(pod)), Json.text(template, "name"))
                     .forEach(line -> lines.add(line.only(time -> time >= created)));
         }
         return lines;

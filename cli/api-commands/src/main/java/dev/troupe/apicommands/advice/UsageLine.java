@@ -1,7 +1,7 @@
 package dev.troupe.apicommands.advice;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.protocol.usage.UsageReport;
+import dev.troupe.protocol.usage.UsageReport.Series;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,15 +15,14 @@ import java.util.function.LongPredicate;
  */
 record UsageLine(String metric, String pod, Map<Long, Double> points) {
     /** The series of one container in an answer. */
-    static List<UsageLine> of(JsonNode usage, String container) {
+    static List<UsageLine> of(UsageReport usage, String container) {
         List<UsageLine> lines = new ArrayList<>();
-        for (JsonNode series : usage.path("series")) {
-            if (Json.text(series.path("labels"), "container").equals(container)) {
+        for (Series series : usage.series()) {
+            if (container.equals(series.labels().get(Series.CONTAINER))) {
                 Map<Long, Double> points = new HashMap<>();
-                series.path("points")
-                        .forEach(point ->
-                                points.put(point.path(0).asLong(), point.path(1).asDouble()));
-                lines.add(new UsageLine(Json.text(series, "metric"), Json.text(series.path("labels"), "pod"), points));
+                series.points()
+                        .forEach(point -> points.put(point.time(), point.value().doubleValue()));
+                lines.add(new UsageLine(series.metric(), series.labels().getOrDefault(Series.POD, ""), points));
             }
         }
         return lines;

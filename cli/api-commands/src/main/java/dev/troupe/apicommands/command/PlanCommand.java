@@ -2,7 +2,6 @@ package dev.troupe.apicommands.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.ClusterSearch;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.move.NamespaceMove;
@@ -10,6 +9,9 @@ import dev.troupe.apicommands.simulation.PlanClient;
 import dev.troupe.apicommands.simulation.PlanInput;
 import dev.troupe.apicommands.simulation.PlanText;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanReport;
+import dev.troupe.protocol.simulation.PlanReport.FindingEntry;
+import dev.troupe.protocol.simulation.PlanRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,28 +100,25 @@ public final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         checkOptions();
-        ObjectNode request = Json.object().put("fieldManager", fieldManager);
-        request.putArray("objects").addAll(PlanInput.read(files, recursive, System.in));
-        drain.forEach(request.putArray("drain")::add);
-        lose.forEach(request.putArray("lose")::add);
+        List<ObjectNode> objects = PlanInput.read(files, recursive, System.in);
         ClusterSearch.Found found = cluster.search(new LayoutOptions().layout()).find();
-        request.put("namespace", namespace.isEmpty() ? found.context().namespace() : namespace);
-        JsonNode report = from == null
-                ? PlanClient.plan(found.credentials(), request)
+        String defaultNamespace = namespace.isEmpty() ? found.context().namespace() : namespace;
+        JsonNode answer = from == null
+                ? PlanClient.plan(
+                        found.credentials(), new PlanRequest(fieldManager, objects, drain, lose, defaultNamespace))
                 : new NamespaceMove(
                                 Credentials.read(from),
                                 found.credentials(),
                                 Stream.of(namespace.split(",")).distinct().toList())
                         .plan(write, withSecrets);
+        PlanReport report = PlanReport.read(answer);
         if (format.isEmpty()) {
             PlanText.of(report).forEach(System.out::println);
         } else {
-            System.out.println(report);
+            System.out.println(answer);
         }
-        boolean fails = Stream.concat(
-                        report.path("problems").valueStream(),
-                        strict ? report.path("warnings").valueStream() : Stream.empty())
-                .anyMatch(finding -> !allowed.contains(Json.text(finding, "type")));
+        List<FindingEntry> counted = strict ? report.findings() : report.problems();
+        boolean fails = counted.stream().anyMatch(finding -> !allowed.contains(finding.type()));
         return fails ? PROBLEMS : 0;
     }
 

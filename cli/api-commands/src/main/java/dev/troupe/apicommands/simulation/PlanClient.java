@@ -7,6 +7,8 @@ import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.simulation.PlanReport;
+import dev.troupe.protocol.simulation.PlanRequest;
 import dev.troupe.protocol.simulation.Planner;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,13 +24,22 @@ public final class PlanClient {
 
     private PlanClient() {}
 
+    /** Returns the report as the server has written it, with the fields that {@link PlanReport} does not know. */
+    public static JsonNode plan(Credentials credentials, PlanRequest request) throws IOException, InterruptedException {
+        return send(credentials, Json.mapper().writeValueAsBytes(request));
+    }
+
+    /** Sends a request that has only some of the fields of a {@link PlanRequest}. */
+    public static JsonNode plan(Credentials credentials, ObjectNode request) throws IOException, InterruptedException {
+        return send(credentials, Json.write(request));
+    }
+
     /**
      * Waits for its turn if the node makes other plans, as when several pipelines run at once.
      *
      * @throws IOException with the cluster's message, if it makes no plan
      */
-    public static JsonNode plan(Credentials credentials, ObjectNode request) throws IOException, InterruptedException {
-        byte[] body = Json.write(request);
+    private static JsonNode send(Credentials credentials, byte[] body) throws IOException, InterruptedException {
         if (body.length > Planner.MAX_REQUEST_BYTES) {
             throw new IOException(
                     "the objects have " + body.length + " bytes; a plan takes " + Planner.MAX_REQUEST_BYTES);

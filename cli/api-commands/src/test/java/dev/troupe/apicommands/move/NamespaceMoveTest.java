@@ -13,6 +13,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.simulation.PlanInput;
 import dev.troupe.apicommands.simulation.PlanText;
+import dev.troupe.protocol.simulation.PlanReport;
 import dev.troupe.protocol.simulation.Planner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -210,7 +211,7 @@ class NamespaceMoveTest {
 
     private String plan(String namespace, boolean withSecrets) throws Exception {
         NamespaceMove move = new NamespaceMove(cluster("old"), cluster("new"), List.of(namespace));
-        return String.join("\n", PlanText.of(move.plan(directory.resolve("out"), withSecrets)));
+        return String.join("\n", PlanText.of(PlanReport.read(move.plan(directory.resolve("out"), withSecrets))));
     }
 
     private Credentials cluster(String name) throws IOException {

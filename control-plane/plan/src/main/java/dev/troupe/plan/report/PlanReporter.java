@@ -1,19 +1,23 @@
 package dev.troupe.plan.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanReport;
+import dev.troupe.protocol.simulation.PlanReport.FindingEntry;
+import dev.troupe.protocol.simulation.PlanReport.ObjectEntry;
+import dev.troupe.protocol.simulation.PlanReport.StoppedPod;
+import dev.troupe.protocol.simulation.PlanReport.WorkloadEntry;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the result of a plan. A subject is null if the caller may not read it; then it is only counted. */
 public final class PlanReporter {
-    private final ArrayNode objects = Json.array();
-    private final ArrayNode workloads = Json.array();
-    private final Map<String, Integer> hiddenPods = new LinkedHashMap<>();
+    private final List<ObjectEntry> objects = new ArrayList<>();
+    private final List<WorkloadEntry> workloads = new ArrayList<>();
+    private final List<WorkloadEntry> hiddenWorkloads = new ArrayList<>();
 
     /** With the number of pods that each concerns. */
     private final Map<Finding, Integer> findings = new LinkedHashMap<>();
@@ -21,13 +25,18 @@ public final class PlanReporter {
     private record Finding(FindingType type, @Nullable FindingSubject subject, String message) {}
 
     /**
-     * @param result {@code created}, {@code changed}, {@code unchanged} or {@code refused}
-     * @return the new entry, for details
+     * @param result one of the constants of {@link ObjectEntry}
+     * @return the position of the new entry, for {@link #served}
      */
-    public ObjectNode object(FindingSubject subject, String result) {
-        ObjectNode entry = objects.addObject();
-        subject.putInto(entry);
-        return entry.put("result", result);
+    public int object(FindingSubject subject, String result) {
+        objects.add(new ObjectEntry(subject.kind(), subject.namespace(), subject.name(), result, ""));
+        return objects.size() - 1;
+    }
+
+    /** Notes how much Troupe would serve of the Ingress at a position among the objects. */
+    public void served(int position, String served) {
+        ObjectEntry entry = objects.get(position);
+        objects.set(position, new ObjectEntry(entry.kind(), entry.namespace(), entry.name(), entry.result(), served));
     }
 
     /** Adds a finding about an object. */
@@ -44,47 +53,61 @@ public final class PlanReporter {
         findings.merge(new Finding(type, subject, subject == null ? "" : message), count, Integer::sum);
     }
 
-    /** Returns the new entry, for details; one that goes nowhere if the workload is hidden. */
-    ObjectNode workload(@Nullable FindingSubject subject, int restart, int start, int stop) {
+    /** Of a hidden workload, only the counts are kept. */
+    void workload(
+            @Nullable FindingSubject subject,
+            int restart,
+            int start,
+            int stop,
+            List<StoppedPod> stoppedPods,
+            Map<String, Integer> startedOn) {
         if (subject == null) {
-            hiddenPods.merge("restart", restart, Integer::sum);
-            hiddenPods.merge("start", start, Integer::sum);
-            hiddenPods.merge("stop", stop, Integer::sum);
-            return Json.object();
+            hiddenWorkloads.add(WorkloadEntry.ofHidden(restart, start, stop));
+        } else {
+            workloads.add(new WorkloadEntry(
+                    false,
+                    subject.kind(),
+                    subject.namespace(),
+                    subject.name(),
+                    restart,
+                    start,
+                    stop,
+                    stoppedPods,
+                    startedOn));
         }
-        ObjectNode entry = workloads.addObject();
-        subject.putInto(entry);
-        return entry.put("restart", restart).put("start", start).put("stop", stop);
     }
 
     /** @param revision of the cluster that was copied */
-    public ObjectNode toJson(long revision) {
-        ObjectNode report = Json.object().put("revision", revision);
-        report.set("objects", objects);
-        ArrayNode pods = workloads.deepCopy();
-        if (!hiddenPods.isEmpty()) {
-            hiddenPods.forEach(pods.addObject().put("hidden", true)::put);
+    public PlanReport toReport(long revision) {
+        List<WorkloadEntry> allWorkloads = new ArrayList<>(workloads);
+        if (!hiddenWorkloads.isEmpty()) {
+            allWorkloads.add(WorkloadEntry.ofHidden(
+                    hiddenWorkloads.stream().mapToInt(WorkloadEntry::restart).sum(),
+                    hiddenWorkloads.stream().mapToInt(WorkloadEntry::start).sum(),
+                    hiddenWorkloads.stream().mapToInt(WorkloadEntry::stop).sum()));
         }
-        report.set("workloads", pods);
-        ArrayNode problems = report.putArray("problems");
-        ArrayNode warnings = report.putArray("warnings");
+        List<FindingEntry> problems = new ArrayList<>();
+        List<FindingEntry> warnings = new ArrayList<>();
         findings.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getKey().type()))
                 .forEach(entry -> (entry.getKey().type().isProblem() ? problems : warnings)
-                        .add(toJson(entry.getKey(), entry.getValue())));
-        return report;
+                        .add(toEntry(entry.getKey(), entry.getValue())));
+        return new PlanReport(revision, List.copyOf(objects), allWorkloads, problems, warnings);
     }
 
-    private static ObjectNode toJson(Finding finding, int count) {
-        ObjectNode entry = Json.object().put("type", finding.type().id());
+    private static FindingEntry toEntry(Finding finding, int count) {
         FindingSubject subject = finding.subject();
         if (subject == null) {
-            return entry.put("hidden", true).put("count", count);
+            return FindingEntry.ofHidden(finding.type(), count);
         }
-        subject.putInto(entry);
-        if (count > 0) {
-            entry.put("pods", count);
-        }
-        return entry.put("message", finding.message());
+        return new FindingEntry(
+                finding.type().id(),
+                false,
+                0,
+                subject.kind(),
+                subject.namespace(),
+                subject.name(),
+                count,
+                finding.message());
     }
 }

@@ -1,7 +1,5 @@
 package dev.troupe.plan.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.plan.copy.AssumedAgents;
@@ -10,6 +8,7 @@ import dev.troupe.plan.copy.Incidents;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.simulation.FindingType;
+import dev.troupe.protocol.simulation.PlanReport.StoppedPod;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,23 +99,22 @@ final class PlannedPodChanges {
     }
 
     private void addWorkload(PlanReporter report, Group group, Pods pods) {
-        int replaced = Math.min(pods.started().size(), pods.stopped().size());
-        ObjectNode entry = report.workload(
-                group.subject(),
-                replaced + pods.restarted().size(),
-                pods.started().size() - replaced,
-                pods.stopped().size() - replaced);
-        ArrayNode stops = entry.putArray("stoppedPods");
-        Stream.concat(pods.stopped().stream(), pods.restarted().stream())
+        List<StoppedPod> stops = Stream.concat(pods.stopped().stream(), pods.restarted().stream())
                 .filter(pod -> workloads.isReadable(pod.key()))
-                .forEach(pod -> stops.addObject()
-                        .put("name", pod.key().name())
-                        .put("node", pod.header().nodeName()));
+                .map(pod -> new StoppedPod(pod.key().name(), pod.header().nodeName()))
+                .toList();
         // The names of new pods are random.
         Map<String, Integer> starts = new TreeMap<>();
         Stream.concat(pods.started().stream(), pods.restarted().stream())
                 .filter(pod -> workloads.isReadable(pod.key()))
                 .forEach(pod -> starts.merge(pod.header().nodeName(), 1, Integer::sum));
-        starts.forEach(entry.putObject("startedOn")::put);
+        int replaced = Math.min(pods.started().size(), pods.stopped().size());
+        report.workload(
+                group.subject(),
+                replaced + pods.restarted().size(),
+                pods.started().size() - replaced,
+                pods.stopped().size() - replaced,
+                stops,
+                starts);
     }
 }

@@ -5,26 +5,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.simulation.PlanRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The change that a plan is about: first the objects are applied, then nodes are drained, then nodes are lost.
- *
- * @param namespace for objects that name none
- * @param fieldManager whose earlier fields the objects replace; empty for those of kubectl and Helm
- */
-record PlanRequest(
-        List<ObjectNode> objects, String namespace, String fieldManager, List<String> drain, List<String> lose) {
+/** Checks the body of a request field by field, so that a refusal names the field and never quotes a Secret. */
+final class PlanRequestParser {
     private static final int MAX_OBJECTS = 2_000;
     private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose");
 
     /** A parsed value needs up to a hundred bytes, however short its text is. */
     private static final long MAX_TOKENS =
             Math.min(2_000_000, Runtime.getRuntime().maxMemory() / 256);
+
+    private PlanRequestParser() {}
 
     private static void requireFewTokens(byte[] body) throws IOException {
         try (JsonParser parser = Json.mapper().createParser(body)) {
@@ -52,17 +49,17 @@ record PlanRequest(
             }
         });
         List<ObjectNode> objects =
-                list(request, "objects").map(PlanRequest::object).toList();
+                list(request, "objects").map(PlanRequestParser::object).toList();
         if (objects.size() > MAX_OBJECTS) {
             throw ApiException.tooLarge("a plan takes at most " + MAX_OBJECTS + " objects, not " + objects.size());
         }
         String namespace = Json.text(request, "namespace");
         PlanRequest parsed = new PlanRequest(
-                objects,
-                namespace.isEmpty() ? "default" : namespace,
                 Json.text(request, "fieldManager"),
+                objects,
                 nodes(request, "drain"),
-                nodes(request, "lose"));
+                nodes(request, "lose"),
+                namespace.isEmpty() ? "default" : namespace);
         if (objects.isEmpty() && parsed.drain().isEmpty() && parsed.lose().isEmpty()) {
             throw ApiException.badRequest("the request must have objects, drain or lose");
         }
