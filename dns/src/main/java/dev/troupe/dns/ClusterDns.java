@@ -37,14 +37,14 @@ public final class ClusterDns implements ServiceListener {
     /**
      * One that waits for no rules.
      *
-     * @param domain as {@code cluster.local}
+     * @param domain the cluster's domain, such as {@code cluster.local}
      */
     public ClusterDns(String domain) {
         this(new ServerBlocks.Site(domain, "127.0.0.1"));
         completeRules();
     }
 
-    /** One that is complete only after {@link #completeRules}. */
+    /** Creates a DNS that is complete only after {@link #completeRules}. */
     public ClusterDns(ServerBlocks.Site site) {
         this.site = site;
         this.names = new ClusterNames(site.domain());

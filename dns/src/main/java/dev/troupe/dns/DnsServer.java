@@ -69,7 +69,7 @@ public final class DnsServer implements AutoCloseable {
     /**
      * Starts to serve by UDP and by TCP, independently; retries while a port is in use.
      *
-     * @param port 0 for any, the same for both protocols
+     * @param port the port for both protocols, or 0 for any free one
      * @param changes grows after each change of a name or a rule
      */
     static DnsServer start(

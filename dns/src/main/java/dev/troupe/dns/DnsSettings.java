@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /**
  * How a node serves the cluster's DNS.
  *
- * @param domain as {@code cluster.local}
+ * @param domain the cluster's domain, such as {@code cluster.local}
  * @param address at which every node serves
  * @param resolvConf lists the servers for all other names
  * @param loopback whether the node reaches servers at the machine's loopback addresses

@@ -52,7 +52,7 @@ public final class NodeDns {
      * Starts to serve: at once, or with all names if a stand-in serves meanwhile.
      *
      * @param run the node's folder of files that do not survive a reboot
-     * @return to be given the Services and the rules
+     * @return the DNS server, to which the caller must give the Services and the rules
      */
     public static ClusterDns start(ActorSystem<?> system, DnsSettings settings, Path run, TakenPorts taken) {
         NodeDns node = new NodeDns(settings, new StandInProcess(run));

@@ -110,7 +110,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     /**
      * The dependencies of an agent.
      *
-     * @param addresses the node's: those of the settings, and perhaps later one of the other family
+     * @param addresses returns the node's addresses: those of the settings, and perhaps later one of the other family
      * @param lease exclusive pods run here only while it is valid
      * @param rotation delays the stop of a pod's containers until the pod gets no more traffic
      * @param jvms takes a thread dump before a probe kills a JVM

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * byte, and the node closes the connection when its pods have stopped.
  */
 public final class ShutdownSocket {
-    /** Its name in the node's folder for sockets. */
+    /** The name of the socket in the node's folder for sockets. */
     public static final String NAME = "shutdown.sock";
 
     private static final Logger LOG = LoggerFactory.getLogger(ShutdownSocket.class);

@@ -196,7 +196,7 @@ public final class Persistence implements Extension {
         return history;
     }
 
-    /** For scheduled backups. */
+    /** Returns the source from which scheduled backups read. */
     public BackupSource backupSource() {
         return history.backupSource();
     }
@@ -211,22 +211,22 @@ public final class Persistence implements Extension {
         return journal;
     }
 
-    /** For the journal plugin. */
+    /** Returns the journal's writer, for the journal plugin. */
     public JournalWriter writer() {
         return writer;
     }
 
-    /** For the plugins. */
+    /** Returns the journal's reader, for the plugins. */
     public JournalReader reader() {
         return reader;
     }
 
-    /** For the plugins. */
+    /** Returns what the plugins use to recover persistent actors. */
     public Recovery recovery() {
         return recovery;
     }
 
-    /** For the plugins: connections for data outside the journal. */
+    /** Returns the database, which gives the plugins connections for data outside the journal. */
     public Database database() {
         return database;
     }
@@ -305,7 +305,7 @@ public final class Persistence implements Extension {
         }
     }
 
-    /** For the plugins: runs blocking reads, at most one per connection. */
+    /** Returns the executor for the plugins' blocking reads, which runs at most one for each connection. */
     public ThreadPoolExecutor readers() {
         return readers;
     }

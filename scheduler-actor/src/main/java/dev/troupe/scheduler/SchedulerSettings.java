@@ -13,8 +13,8 @@ import java.util.Map;
  *
  * @param name it schedules the pods with this {@code spec.schedulerName}
  * @param percentageOfNodesToScore 1 to 100; 0 for a value that depends on the size of the cluster
- * @param weights of scores by name, if not the defaults
- * @param stopAfter for pods with a volume that only one node may have, unless they choose
+ * @param weights the weights of scores by name, where they differ from the defaults
+ * @param stopAfter the default for pods with a volume that only one node may have; a pod may choose another time
  */
 public record SchedulerSettings(
         String name,

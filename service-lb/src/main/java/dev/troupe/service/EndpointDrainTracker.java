@@ -35,7 +35,7 @@ public final class EndpointDrainTracker implements EndpointDrain {
     /**
      * The table now forwards a Service's connections to the ready pods of these slices.
      *
-     * @param slices those that are the same trees as last time are not read again
+     * @param slices the Service's EndpointSlices; one that is the same tree as last time is not read again
      */
     synchronized void applied(String service, List<JsonNode> slices) {
         Set<JsonNode> gone = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -99,8 +99,9 @@ public final class NftablesProxier implements HostPorts {
     /**
      * Takes the host ports that the node had before this table; they reach the kernel with the next change.
      *
-     * @param all false while those of an earlier run are not known
-     * @param kept for a new table; the rules of an earlier run get it from the next {@link #protect}
+     * @param all whether these are all host ports; false while those of an earlier run are not known
+     * @param kept the ways into the machines that a new table keeps open; the rules of an earlier run get them from the
+     *     next {@link #protect}
      */
     synchronized void adopt(Collection<Forwarding> known, boolean all, MachineAccess kept) {
         if (missing.isEmpty()) {
@@ -134,7 +135,7 @@ public final class NftablesProxier implements HostPorts {
     /**
      * Updates the table for these Services and keeps it for all others; a stage that fails should be retried.
      *
-     * @param changes by Service name; {@link ServiceTable#EMPTY} for a deleted one
+     * @param changes the new tables by Service name, with {@link ServiceTable#EMPTY} for a deleted Service
      */
     public CompletionStage<Void> balance(Map<String, ServiceTable> changes) {
         return balance(changes, List.of());

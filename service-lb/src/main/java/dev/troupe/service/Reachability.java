@@ -56,7 +56,7 @@ public final class Reachability {
     private int checksWithControlPlane;
     private boolean databaseAnswered = true;
 
-    /** For machines that run their pods whenever they answer. */
+    /** Creates one that assumes that a machine runs its pods whenever it answers. */
     public Reachability(NodeLease lease, Supplier<CompletionStage<Long>> committedHead, Predicate<PeerMachine> probe) {
         this(lease, committedHead, probe, _ -> true);
     }

@@ -78,7 +78,7 @@ public final class AdmissionChain implements ObjectClient {
     /**
      * The webhooks and policies of the cluster. One table is enough for a node.
      *
-     * @param entities for namespaces that the feed does not know yet
+     * @param entities reads the namespaces that the feed does not know yet
      * @param authorizer answers the expressions of policies
      */
     public static HookTable hooks(ObjectClient entities, ChangeFeed feed, Kinds kinds, Authorizer authorizer) {

@@ -91,7 +91,7 @@ public final class ApiServer {
         return start(settings, ports, (_, _) -> RegistryApi.NONE);
     }
 
-    /** The same with a registry of images. */
+    /** Starts a server that also serves a registry of images. */
     public static CompletionStage<ApiServer> start(
             ApiServerSettings settings, ApiServerPorts ports, RegistryApi.Factory registry) {
         return start(settings, ports, registry, LimitTiming.USUAL);

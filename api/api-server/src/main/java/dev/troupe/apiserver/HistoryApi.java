@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Serves the paths of the cluster's history, below {@code /troupe/}. The module {@code history} implements it. */
 public interface HistoryApi {
-    /** For a server without a history. */
+    /** The API of a server without a history. */
     HistoryApi NONE = new HistoryApi() {};
 
     /** Creates it once for a server. */

@@ -55,7 +55,7 @@ public final class Loopback implements Tokens {
         return token.startsWith(PREFIX) ? Optional.ofNullable(users.get(token)) : Optional.empty();
     }
 
-    /** Only this server gets the session's token, which is valid until the session is closed. */
+    /** Opens a session. Only this server gets its token, which is valid until the session is closed. */
     public Session open(RequestContext origin) {
         return new Session(origin);
     }

@@ -9,7 +9,7 @@ import io.vertx.core.http.HttpServerRequest;
 
 /** Serves the paths of the registry of images, below {@code /v2/}. The module {@code registry} implements it. */
 public interface RegistryApi {
-    /** For a server whose registry is off. */
+    /** The API of a server whose registry is off. */
     RegistryApi NONE = new RegistryApi() {};
 
     /** Creates it once for a server. */

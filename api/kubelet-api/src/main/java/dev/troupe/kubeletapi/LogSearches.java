@@ -96,7 +96,7 @@ public final class LogSearches {
     }
 
     /**
-     * @param lines null for all
+     * @param lines how many of the last lines are requested, or null for all
      * @throws ApiException 400 if they are too many
      */
     public static int tail(@Nullable Long lines) {

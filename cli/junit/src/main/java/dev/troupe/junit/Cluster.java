@@ -98,7 +98,7 @@ public final class Cluster {
     /**
      * Deletes an object, and does not wait until it is gone.
      *
-     * @param object as {@code KIND/NAME}
+     * @param object the object, as {@code KIND/NAME}
      */
     public void delete(String object) {
         request("delete").with("object", object).send();
@@ -107,7 +107,7 @@ public final class Cluster {
     /**
      * Reads a field of an object.
      *
-     * @param object as {@code KIND/NAME}
+     * @param object the object, as {@code KIND/NAME}
      * @param path a JSONPath as for kubectl, such as {@code .status.conditions[?(@.type=="Ready")].status}
      * @return its value, or an empty text if the object lacks it; spaces separate several values
      */
@@ -130,7 +130,7 @@ public final class Cluster {
      * claim bound. Any other object needs the condition {@code Ready}, {@code Available} or {@code Established}. The wait fails at once for
      * a Job that has failed, and for a pod that has ended.
      *
-     * @param object as {@code KIND/NAME}
+     * @param object the object, as {@code KIND/NAME}
      */
     public void awaitReady(String object) {
         request("await-ready").with("object", object).send();
@@ -139,7 +139,7 @@ public final class Cluster {
     /**
      * Waits until an object exists and {@link #field} has a value.
      *
-     * @param object as {@code KIND/NAME}
+     * @param object the object, as {@code KIND/NAME}
      * @param path a JSONPath as for kubectl
      * @param value the expected text
      */
@@ -154,7 +154,7 @@ public final class Cluster {
     /**
      * Waits until an object does not exist.
      *
-     * @param object as {@code KIND/NAME}
+     * @param object the object, as {@code KIND/NAME}
      */
     public void awaitGone(String object) {
         request("await-gone").with("object", object).send();
@@ -163,8 +163,8 @@ public final class Cluster {
     /**
      * Says what the simulated pods of this namespace do, also those that an operator creates later. It fails with real containers.
      *
-     * @param name of the rule, which replaces an earlier one of that name
-     * @param script such as {@code pods app=web; log cannot connect; exit 1}, or an empty text to remove the rule
+     * @param name the name of the rule, which replaces an earlier one of that name
+     * @param script the rule, such as {@code pods app=web; log cannot connect; exit 1}, or an empty text to remove it
      */
     public void script(String name, String script) {
         request("script").with("name", name).with("text", script).send();
@@ -174,7 +174,7 @@ public final class Cluster {
      * Makes an image from the class path and the JDK of this JVM, and gives it to all nodes. A run makes each image once. It fails if pods
      * are simulated.
      *
-     * @param name for pods, such as {@code shop:test}
+     * @param name the name by which pods refer to the image, such as {@code shop:test}
      * @param mainClass the class that the image starts, with a container's {@code args}
      */
     public void buildImage(String name, Class<?> mainClass) {
@@ -199,7 +199,7 @@ public final class Cluster {
     /**
      * Gives the images of an archive to all nodes. It fails if pods are simulated.
      *
-     * @param archive as {@code docker save} or Jib's {@code buildTar} writes it
+     * @param archive the archive, as {@code docker save} or Jib's {@code buildTar} writes it
      */
     public void loadImages(Path archive) {
         request("load-images").with("file", archive.toAbsolutePath()).send();
@@ -208,7 +208,7 @@ public final class Cluster {
     /**
      * Lists the nodes that take ordinary pods.
      *
-     * @return those without the taint of control nodes, by their names
+     * @return the nodes without the taint of control nodes, in the order of their names
      */
     public List<ClusterNode> workers() {
         return request("workers").send().lines().map(this::node).toList();
@@ -218,7 +218,7 @@ public final class Cluster {
      * Waits until a pod has a node.
      *
      * @param object a pod, or a workload, of whose pods one is taken; Ready ones come first
-     * @return that node
+     * @return the node of that pod
      */
     public ClusterNode nodeOf(String object) {
         return node(request("node-of").with("object", object).send());

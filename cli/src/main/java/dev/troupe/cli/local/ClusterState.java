@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether nothing outside the underlay is reachable
  * @param runtime {@code containerd} or {@code simulated}
  * @param database {@code embedded}, {@link #SHARED}, or a JDBC URL
- * @param network of its pods; the default one in clusters of older versions
+ * @param network the networks of its pods and Services; clusters of older versions have the default ones
  * @param replicated whether each of several control nodes has an embedded database; in clusters of older versions they share one
  */
 public record ClusterState(
@@ -64,9 +64,9 @@ public record ClusterState(
      *
      * @param name the node's name in the API
      * @param address its address on the underlay
-     * @param number from 1
+     * @param number the node's number, which counts from 1
      * @param worker whether it only runs pods; false in clusters of older versions
-     * @param original null unless the cluster is a fork
+     * @param original describes the node that it stands for if the cluster is a fork; else null
      */
     public record NodeState(
             String name,

@@ -90,7 +90,7 @@ public final class JvmOptions {
      * For the one JVM of a simulated cluster without root. If it has no optimizing compiler, it needs none of the profiles in the
      * large cache.
      *
-     * @param cores for each of its nodes
+     * @param cores how many cores each of its nodes has
      */
     static List<String> forSimulation(Path home, int cores) {
         boolean small = cores <= 1 && Files.exists(simulationCache(home));

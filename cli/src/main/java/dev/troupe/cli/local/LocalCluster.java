@@ -43,7 +43,7 @@ public final class LocalCluster {
             }
         }
 
-        /** In the form of {@code up}'s options. */
+        /** Returns the specification in the form of the options of {@code up}. */
         public String options() {
             return "--nodes " + nodes + " --control-nodes " + controlNodes + " --runtime " + runtime
                     + (database.equals("embedded") ? "" : " --database " + database.replaceFirst("\\?.*", "?..."))
@@ -62,7 +62,7 @@ public final class LocalCluster {
                     cluster.network());
         }
 
-        /** With the default networks. */
+        /** Creates a specification with the default networks. */
         public Spec(int nodes, int controlNodes, String database, String runtime, boolean isolated) {
             this(nodes, controlNodes, database, runtime, isolated, LocalNetwork.USUAL);
         }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param nodePrefix the prefix length of each node's IPv4 subnet
  * @param serviceCidr the ranges of cluster IPs
  * @param vtep what forwards packets between nodes: {@code kernel}, {@code user} or {@code auto}
- * @param nodePrefixV6 that of its IPv6 subnet, which only a fork has; 0 for the usual one
+ * @param nodePrefixV6 the prefix length of each node's IPv6 subnet, which only a fork sets; 0 for the default
  * @param encrypt whether the cluster was made with encryption
  * @param disabled the parts that other programs provide
  */
@@ -53,7 +53,7 @@ public record LocalNetwork(
         this(podCidr, nodePrefix, serviceCidr, vtep, nodePrefixV6, false, List.of());
     }
 
-    /** The same with another VTEP. */
+    /** Returns the same networks with another VTEP. */
     public LocalNetwork by(String otherVtep) {
         return new LocalNetwork(podCidr, nodePrefix, serviceCidr, otherVtep, nodePrefixV6, encrypt, disabled);
     }

@@ -33,7 +33,7 @@ public final class KindRegistry {
      * The strategies by resource. Kinds without one are passive.
      *
      * @param allocator allocates cluster IPs and node ports
-     * @param ranges those of cluster IPs
+     * @param ranges the ranges of cluster IPs
      * @param dns checks the ConfigMaps that configure DNS
      * @param roles who may grant which roles
      */

@@ -7,8 +7,8 @@ import org.apache.pekko.actor.typed.Behavior;
 /**
  * A controller that runs once in a cluster.
  *
- * @param name also that of its check in {@code /readyz}
- * @param enabled by the settings of this node
+ * @param name the name of the controller, and of its check in {@code /readyz}
+ * @param enabled whether the settings of this node enable it
  */
 public record SingletonSpec(
         String name, Scope scope, boolean enabled, Function<Controller.Context, Behavior<?>> behavior) {

@@ -68,7 +68,7 @@ public final class Registry implements RegistryApi {
     /**
      * What the registry needs of its node.
      *
-     * @param folder for the blobs
+     * @param folder the folder in which the blobs are stored
      * @param peers the APIs of all other control nodes, also of those that are away
      * @param tls presents this node's certificate
      * @param archive the blobs in the backups; empty without a place for backups
@@ -223,7 +223,7 @@ public final class Registry implements RegistryApi {
         }
     }
 
-    /** Also those that are away. */
+    /** Returns all control nodes, including those that are away. */
     public static Stream<NodeView> controlNodes(ChangeFeed feed) {
         FeedFilter labelled = FeedFilter.of(Resources.NODES)
                 .matching(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL));

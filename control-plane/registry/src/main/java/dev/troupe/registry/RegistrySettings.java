@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The section {@code troupe.registry}, whose reference.conf explains each entry.
  *
- * @param keepUnused zero for ever
+ * @param keepUnused how long an unused image is kept, or zero to keep it for ever
  */
 public record RegistrySettings(
         boolean enabled,

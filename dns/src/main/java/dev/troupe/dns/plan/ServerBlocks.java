@@ -26,7 +26,7 @@ public final class ServerBlocks {
     /**
      * The server that applies the rules.
      *
-     * @param domain as {@code cluster.local}
+     * @param domain the cluster's domain, such as {@code cluster.local}
      * @param address at which pods ask it
      */
     public record Site(String domain, String address) {}

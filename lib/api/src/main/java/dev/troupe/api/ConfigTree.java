@@ -151,7 +151,7 @@ public final class ConfigTree {
         return children;
     }
 
-    /** Empty if it is missing. */
+    /** Returns the list in a field, or a node without elements if the field is missing. */
     public JsonNode list(String field) {
         JsonNode value = node.path(field);
         if (!isMissing(value) && !value.isArray()) {

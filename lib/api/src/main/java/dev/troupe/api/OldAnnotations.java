@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Settings in annotations, most of which have become fields. Older manifests still use them, and Kubernetes obeys. */
 public final class OldAnnotations {
-    /** Of a PersistentVolume or a claim, for {@code storageClassName}. */
+    /** The annotation of a PersistentVolume or a claim that {@code storageClassName} has replaced. */
     public static final String STORAGE_CLASS = "volume.beta.kubernetes.io/storage-class";
-    /** Of a PersistentVolume, for {@code mountOptions}. */
+    /** The annotation of a PersistentVolume that {@code mountOptions} has replaced. */
     public static final String MOUNT_OPTIONS = "volume.beta.kubernetes.io/mount-options";
-    /** Of a Service, for {@code loadBalancerSourceRanges}. */
+    /** The annotation of a Service that {@code loadBalancerSourceRanges} has replaced. */
     public static final String SOURCE_RANGES = "service.beta.kubernetes.io/load-balancer-source-ranges";
 
     private static final String GROUP = "pv.beta.kubernetes.io/gid";

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How long an exclusive pod runs on after the lease of its node has ended.
  *
- * @param time null if the pod is never stopped
+ * @param time that time, or null if the pod is never stopped
  */
 public record StopAfter(@Nullable Duration time) {
     /** The annotation of pods; its value is {@code never} or a duration such as {@code 30s}. */
@@ -19,7 +19,7 @@ public record StopAfter(@Nullable Duration time) {
     /** The rule for the text, as the end of an error message. */
     public static final String RULE = "must be 'never' or a duration that is not negative, such as '30s'";
 
-    /** Empty if the text breaks the {@link #RULE}. */
+    /** Parses a time or {@code never}, and returns empty if the text breaks the {@link #RULE}. */
     public static Optional<StopAfter> parse(String text) {
         return text.equals("never")
                 ? Optional.of(NEVER)

@@ -46,7 +46,7 @@ public final class TroupeAnnotations {
 
     private TroupeAnnotations() {}
 
-    /** Empty unless users may set this key. */
+    /** Returns the row of an annotation, or empty unless users may set this key. */
     public static Optional<Row> find(String key) {
         return TABLE.stream()
                 .filter(row -> row.isForUsers() && row.keys().contains(key))

@@ -7,7 +7,7 @@ import java.util.List;
 /** Converts objects of a resource between the stored version and another group version. */
 public interface Conversion {
 
-    /** For the stored version. */
+    /** The conversion for the stored version, which changes nothing. */
     Conversion NONE = new Conversion() {
         @Override
         public boolean changes() {
@@ -38,7 +38,7 @@ public interface Conversion {
         return objects;
     }
 
-    /** As {@link #changes()}, for one object. */
+    /** Returns whether the conversion changes this object; see {@link #changes()}. */
     default boolean changes(StoredObject object) {
         return changes();
     }

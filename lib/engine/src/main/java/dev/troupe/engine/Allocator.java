@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Allocates unique values from shared ranges. Every allocation is in the journal before the reply. */
 public interface Allocator {
-    /** Of the kinds that have no such values. */
+    /** The allocator of kinds that allocate no values, which fails if it is asked. */
     Allocator NONE = (owner, _, _) -> {
         throw new IllegalStateException(owner + " allocates no values");
     };

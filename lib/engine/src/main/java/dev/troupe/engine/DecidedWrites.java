@@ -47,7 +47,7 @@ public final class DecidedWrites {
      * no longer {@code current}.
      *
      * @param current the object from which the result was computed; null if there was none
-     * @param result in the storage version
+     * @param result the object to store, in the storage version
      */
     public static WriteRequest of(WriteRequest request, @Nullable StoredObject current, ObjectNode result) {
         WriteOptions options =

@@ -51,7 +51,7 @@ public final class ObjectEngine {
      * An engine for any version of a custom kind. Each write of an existing object must bring a {@link Renewal} in that
      * version.
      *
-     * @param kind with the subresources of that version
+     * @param kind the kind's definition, with the subresources of that version
      * @param versions may wait for a webhook, and so may the decisions
      */
     public ObjectEngine(

@@ -85,7 +85,7 @@ public interface ResourceStrategy {
     /**
      * The values from shared ranges that the object had, and has no more.
      *
-     * @param next null if the object was removed
+     * @param next the object after the write, or null if it was removed
      */
     default List<AllocationRequest> released(StoredObject before, @Nullable StoredObject next) {
         return List.of();

@@ -5,7 +5,7 @@ import java.util.Optional;
 /** What the sender of a request may do, for the variable {@code authorizer} of expressions. */
 public interface Permissions {
 
-    /** Empty if the request is allowed; else the reason, which may be empty. */
+    /** Returns empty if the request is allowed, and otherwise the reason, which may be an empty text. */
     Optional<String> refusal(Access access);
 
     /** The permissions of a service account. */
@@ -14,8 +14,8 @@ public interface Permissions {
     /**
      * A request.
      *
-     * @param verb as in roles; the HTTP method in lower case for a path
-     * @param path empty for a resource
+     * @param verb the verb as roles name it, or the HTTP method in lower case for a path
+     * @param path the path of a non-resource request, or empty for a resource
      */
     record Access(
             String verb,

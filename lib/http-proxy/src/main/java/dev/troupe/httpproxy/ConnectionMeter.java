@@ -71,7 +71,9 @@ public final class ConnectionMeter extends ChannelDuplexHandler {
                 MemoryBudget.OF_PROCESS.open(peer, () -> channel.eventLoop().execute(this::abort));
     }
 
-    /** For the pipeline of a port: charges each connection from the moment at which it is accepted. */
+    /**
+     * Returns a handler for a port's pipeline, which charges each connection from the moment at which it is accepted.
+     */
     public static ChannelHandler acceptor() {
         return new ChannelInboundHandlerAdapter() {
             @Override

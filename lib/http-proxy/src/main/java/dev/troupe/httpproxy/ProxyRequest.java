@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param method the method for the backend
  * @param uri path and query at the backend, with one character for each byte
- * @param headers for the backend, {@code Host} included; see {@link HopByHopHeaders#of}
+ * @param headers the headers for the backend, including {@code Host}; see {@link HopByHopHeaders#of}
  * @param backends the servers to try, in this order
  * @param answered may change the headers of the backend's response, whose status is set by then
  * @param body returns, for these headers, what changes the response's body; null to forward it unchanged
@@ -32,7 +32,7 @@ public record ProxyRequest(
         Consumer<ProxyFailure> refused,
         Predicate<HttpConnection> known,
         Consumer<Backend> tried) {
-    /** For a caller that does not care which backend answers. */
+    /** Creates a request for a caller that does not care which backend answers. */
     public ProxyRequest(
             HttpMethod method,
             String uri,
@@ -57,7 +57,7 @@ public record ProxyRequest(
         this(method, uri, headers, backends, answered, body, refused, connection -> true);
     }
 
-    /** As the other constructor, with unchanged response bodies. */
+    /** Creates a request whose response body is forwarded unchanged. */
     public ProxyRequest(
             HttpMethod method,
             String uri,

@@ -10,7 +10,7 @@ import java.time.Duration;
  *     it
  * @param keepAlive how long an idle connection to a backend is kept. It must be shorter than the backends' own timeout,
  *     so that no request is sent on a connection that is being closed
- * @param maxConnections to one backend, for each event loop
+ * @param maxConnections the maximum of connections from each event loop to one backend
  */
 public record ProxySettings(Duration connectTimeout, Duration answerTimeout, Duration keepAlive, int maxConnections) {
 

@@ -8,7 +8,7 @@ import java.util.List;
  * authenticated encryption (AEAD). All browsers and clients of the last ten years support both.
  */
 public final class TlsSuites {
-    /** By their names in the JDK, the preferred one first. */
+    /** The allowed cipher suites by their names in the JDK, the preferred one first. */
     public static final List<String> ALLOWED = List.of(
             "TLS_AES_128_GCM_SHA256",
             "TLS_AES_256_GCM_SHA384",

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the audit log learns about a request. All methods are called on the request's event loop. */
 public interface AuditTrail {
-    /** For a server without an audit log. */
+    /** The trail of a server without an audit log. */
     AuditTrail NONE = new AuditTrail() {
         @Override
         public void received(UserInfo user, Runnable next) {
@@ -70,7 +70,7 @@ public interface AuditTrail {
     /**
      * The response is ready.
      *
-     * @param answer before it is converted to the client's format
+     * @param answer the answer, before it is converted to the client's format
      * @param send sends it
      */
     void answered(Answer answer, Runnable send);

@@ -15,7 +15,7 @@ public interface Body extends Iterable<byte[]> {
         return of(List.of(bytes));
     }
 
-    /** The same, in one or more chunks. */
+    /** Returns a body that consists of these chunks. */
     static Body of(List<byte[]> chunks) {
         return new Body() {
             @Override

@@ -8,8 +8,8 @@ import java.util.Locale;
 /**
  * The name of a header that every response has, encoded once. Vert.x would convert a string for each response.
  *
- * @param spelled as kube-apiserver sends it over HTTP/1.1
- * @param lowerCase as HTTP/2 requires it; also finds the header in any protocol
+ * @param spelled the name as kube-apiserver sends it over HTTP/1.1
+ * @param lowerCase the name as HTTP/2 requires it, which also finds the header in any protocol
  */
 public record HeaderName(CharSequence spelled, CharSequence lowerCase) {
     public static HeaderName of(String name) {

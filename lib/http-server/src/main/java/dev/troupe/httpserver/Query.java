@@ -73,7 +73,7 @@ public final class Query {
         return values.getOrDefault(name, List.of());
     }
 
-    /** True unless absent, {@code 0} or {@code false}. */
+    /** Returns whether a parameter is present with a value other than {@code 0} or {@code false}. */
     public boolean flag(String name) {
         List<String> all = values.get(name);
         if (all == null) {

@@ -20,7 +20,7 @@ public final class QueryText {
         return set ? add(name, "true") : this;
     }
 
-    /** With the question mark; empty without parameters. */
+    /** Returns the query with its question mark, or an empty text if it has no parameters. */
     @Override
     public String toString() {
         return text.toString();

@@ -14,10 +14,10 @@ import java.util.Set;
  * @param path the path as sent
  * @param group the API group, empty for the core group
  * @param version the version of the group
- * @param namespace empty for cluster-scoped resources and for all namespaces
+ * @param namespace the namespace, or empty for cluster-scoped resources and for all namespaces
  * @param resource the plural
- * @param name empty for collections
- * @param subresource empty for the object itself
+ * @param name the name of the object, or empty for a collection
+ * @param subresource the subresource, or empty for the object itself
  */
 public record RequestInfo(
         boolean resourceRequest,
@@ -92,7 +92,7 @@ public record RequestInfo(
         };
     }
 
-    /** The same request with another verb. */
+    /** Returns the same request with another verb. */
     public RequestInfo as(String other) {
         return new RequestInfo(resourceRequest, other, path, group, version, namespace, resource, name, subresource);
     }

@@ -17,7 +17,7 @@ public interface Turn {
         return ApiException.tooManyRequests("Too many requests, please try again later.", retryAfterSeconds);
     }
 
-    /** For requests that use no limited resources. */
+    /** The turn of requests that use no limited resources, and so never wait. */
     Turn FREE = new Turn() {
         @Override
         public void receive(long bytes, Runnable late) {}

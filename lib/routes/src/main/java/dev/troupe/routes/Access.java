@@ -32,12 +32,12 @@ public record Access(
     /**
      * A server that is asked before each request. Its answer 2xx lets the request pass.
      *
-     * @param host of the URL; empty for the host of the request
-     * @param service null unless the host is a Service's name
+     * @param host the host in the server's URL, or empty for the host of the request
+     * @param service the Service that the host names, or null if it names none
      * @param target path and query
      * @param copied the headers of its answer that the backend gets, and that a client cannot set
-     * @param signIn to where a client is redirected after 401; null to pass the 401 on
-     * @param returnTo for the header {@code X-Auth-Request-Redirect}
+     * @param signIn the URL to which a client is redirected after 401, or null to pass the 401 on
+     * @param returnTo the value of the header {@code X-Auth-Request-Redirect}
      * @param headers further ones for the request to this server
      */
     public record External(

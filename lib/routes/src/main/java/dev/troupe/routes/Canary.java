@@ -9,7 +9,8 @@ public record Canary(RouteName route, ServiceBackendRef service, Condition condi
     /**
      * The header decides first, then the cookie, then chance. Empty texts are not used.
      *
-     * @param value of the header; without it and the pattern, the header says {@code always} or {@code never}
+     * @param value the header's value that selects the canary. Without it and the pattern, the header must say
+     *     {@code always} or {@code never}
      */
     public record Condition(
             String header, String value, @Nullable Pattern pattern, String cookie, int weight, int total) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces the whole path by a text in which {@code $1} to {@code $9} are the groups of a regular expression.
  *
  * @param target a path, which may have a query; or a URL, to which the client is redirected
- * @param prefix for the header {@code X-Forwarded-Prefix}; null for none
+ * @param prefix the value of the header {@code X-Forwarded-Prefix}, or null for none
  */
 public record PatternRewrite(
         Pattern pattern, Template target, @Nullable Template prefix) implements RouteFilter {
@@ -21,7 +21,7 @@ public record PatternRewrite(
 
     /**
      * @param raw the path as the client sent it, without dots
-     * @param query as the client sent it; null for none
+     * @param query the query as the client sent it, or null for none
      * @throws RequestPath.Ambiguous if the new path would lead upwards, as {@code /api../x} does with {@code /api(.*)}
      */
     public Result apply(String raw, @Nullable String query, RegexBudget budget, UnaryOperator<String> variables) {

@@ -24,7 +24,10 @@ public final class RegexBudget {
         }
     }
 
-    /** Its methods throw {@link Exhausted}. Only the characters that it reads count, so an early mismatch is cheap. */
+    /**
+     * Returns a matcher whose methods throw {@link Exhausted} when the budget is spent. Only the characters that it
+     * reads count, so an early mismatch is cheap.
+     */
     public Matcher matcher(Pattern pattern, String text) {
         long each = (long) pattern.programSize() * (1 + pattern.groupCount() / GROUPS_PER_STEP);
         return pattern.matcher(new CharSequence() {

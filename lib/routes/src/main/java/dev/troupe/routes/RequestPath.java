@@ -45,7 +45,7 @@ public final class RequestPath {
         return isSimple(raw) ? raw : decode(merged(withoutDots(raw)));
     }
 
-    /** As {@link #plain}, for the path of a rule. */
+    /** Returns the path of a rule in the form of {@link #plain}. */
     public static String ofRule(String path) {
         return plain(new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
     }
@@ -95,7 +95,7 @@ public final class RequestPath {
      *
      * @param found the rule of the plain path
      * @param rules finds the rule of a decoded path
-     * @return null if a backend could take it for a path of another rule, or for one that leads upwards
+     * @return the path, or null if a backend could take it for a path of another rule, or for one that leads upwards
      */
     public static @Nullable String forwarded(String raw, Found found, Function<String, @Nullable Found> rules) {
         if (isSimple(raw)) {

@@ -93,7 +93,7 @@ public sealed interface RouteFilter
      * Keeps a client with its pod.
      *
      * @param attributes further ones, each after a semicolon
-     * @param secure also for clients that use no HTTPS
+     * @param secure whether the cookie is marked {@code Secure} even for clients that do not use HTTPS
      */
     record Cookie(String name, String path, String attributes, boolean secure) implements RouteFilter {
         public Cookie withPath(String other) {
@@ -113,12 +113,12 @@ public sealed interface RouteFilter
     /** Keeps requests out of the access log. */
     record Unlogged() implements RouteFilter {}
 
-    /** Empty texts and the port 0 keep what the request has. */
+    /** Redirects the client. Empty texts and the port 0 keep what the request has. */
     record Redirect(String scheme, String hostname, int port, PathChange path, int code) implements RouteFilter {
         /**
          * The header {@code Location}.
          *
-         * @param host of the request, without a port
+         * @param host the host of the request, without a port
          * @param target path and query, after {@link #path}
          */
         public String location(boolean secure, String host, int listenerPort, String target) {
@@ -131,7 +131,7 @@ public sealed interface RouteFilter
         }
     }
 
-    /** At most one of the two replacements is given. */
+    /** Replaces the whole path or its matched prefix. At most one of the two replacements is given. */
     record PathChange(@Nullable String whole, @Nullable String prefix) {
         /**
          * @param raw the path as the client sent it, without dots: they must not leave the new prefix

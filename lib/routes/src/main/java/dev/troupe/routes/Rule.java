@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What happens to the requests that a rule matches.
  *
- * @param targets none if all requests fail, unless a filter redirects them
- * @param timeout for the whole exchange; zero for no limit, null if the rule has no timeouts
+ * @param targets where the requests go. If there is no target, all requests fail unless a filter redirects them
+ * @param timeout the time limit of the whole exchange; zero for no limit, and null if the rule has no timeouts
  */
 public record Rule(
         List<RouteFilter> filters,
@@ -23,7 +23,7 @@ public record Rule(
         return new Rule(filters, service == null ? List.of() : List.of(new Target(service, 1, List.of())), null, false);
     }
 
-    /** The same with a further filter. */
+    /** Returns the same rule with a further filter at the end. */
     public Rule with(RouteFilter last) {
         return new Rule(Stream.concat(filters.stream(), Stream.of(last)).toList(), targets, timeout, grpc);
     }

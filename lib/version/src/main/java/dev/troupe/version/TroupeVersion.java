@@ -8,7 +8,7 @@ import java.util.Objects;
 
 /** The version of this program. */
 public final class TroupeVersion {
-    /** As {@code packaging/version.sh} has printed it during the build. */
+    /** The version, as {@code packaging/version.sh} has printed it during the build. */
     public static final String TEXT = read();
 
     private TroupeVersion() {}

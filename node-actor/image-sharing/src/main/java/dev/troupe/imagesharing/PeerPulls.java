@@ -76,7 +76,7 @@ public final class PeerPulls implements ImagePuller {
             PeerLink link,
             InstantSource clock) {}
 
-    /** Also begins to remove what the pulls of the last process have left. */
+    /** Creates the pulls, and begins to remove what those of the previous process have left. */
     public PeerPulls(Parts parts) {
         this.parts = parts;
         this.content = parts.content();

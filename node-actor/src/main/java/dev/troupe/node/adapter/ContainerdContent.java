@@ -33,7 +33,10 @@ public final class ContainerdContent {
     /** What a name refers to. */
     public record Target(String mediaType, String digest) {}
 
-    /** For temporary archives, on the disk of the images. It exists if this node has ever shared images. */
+    /**
+     * Returns the folder for temporary archives, on the disk of the images. It exists if this node has ever shared
+     * images.
+     */
     public Path inbox() {
         return settings.directory().resolve("from-peers");
     }

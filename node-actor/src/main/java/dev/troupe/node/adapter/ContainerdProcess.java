@@ -53,7 +53,7 @@ public final class ContainerdProcess implements AutoCloseable {
     /**
      * Creates one whose containers see {@code hostname} instead of this machine's host name if they use their node's.
      *
-     * @param hostname the node's
+     * @param hostname the host name of the node
      */
     public static ContainerdProcess named(ContainerdSettings settings, String hostname) {
         String rename = "echo \"$0\" >/proc/sys/kernel/hostname; exec \"$@\"";

@@ -22,7 +22,7 @@ public final class ControlGroups {
         places(group).forEach(ControlGroups::delete);
     }
 
-    /** Also removes all groups within it. */
+    /** Removes a control group and all groups within it. */
     public static void removeTree(Path group) {
         for (Path place : places(group)) {
             try (Stream<Path> within = Files.walk(place)) {

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record CriSettings(Path socket, boolean systemd, Optional<Path> cniConfig) {
 
-    /** Empty if the node runs a containerd of its own. */
+    /** Reads the settings, or returns empty if the node runs a containerd of its own. */
     public static Optional<CriSettings> from(Config root) {
         Config config = root.getConfig("troupe.cri");
         String driver = config.getString("cgroup-driver");

@@ -42,7 +42,7 @@ public enum Snapshotter {
     /**
      * The one that a containerd has used; empty if it has stored nothing yet.
      *
-     * @param directory that of the containerd
+     * @param directory the directory of that containerd
      */
     public static Optional<Snapshotter> usedIn(Path directory) {
         Path root = ContainerdSettings.root(directory);

@@ -29,10 +29,11 @@ import org.slf4j.LoggerFactory;
  * A runtime that the machine's administrator runs, such as CRI-O, as it describes itself. Troupe never starts, stops or
  * configures it.
  *
- * @param name as it calls itself: {@code containerd}, {@code cri-o}
- * @param systemd whether its cgroup driver is systemd's
+ * @param name the name that it reports for itself, such as {@code containerd} or {@code cri-o}
+ * @param systemd whether it uses the cgroup driver {@code systemd}
  * @param cniConfig the folder from which it reads network configurations
- * @param pauseImage empty if it does not tell; such a runtime protects the image itself
+ * @param pauseImage the image of its sandboxes, or empty if it does not report one; such a runtime protects the image
+ *     itself
  */
 public record UserRuntime(Path socket, String name, boolean systemd, Path cniConfig, String pauseImage) {
     static final String CONTAINERD = "containerd";
@@ -115,7 +116,7 @@ public record UserRuntime(Path socket, String name, boolean systemd, Path cniCon
     /**
      * A complaint if the runtime would connect pods to another network: it uses the first configuration by name.
      *
-     * @param own the file name of Troupe's
+     * @param own the file name of Troupe's network configuration
      */
     public Optional<String> otherNetwork(String own) {
         File[] files = cniConfig.toFile().listFiles();

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
  * What a node notes about a runtime of the user's, so that commands find its pods there whatever its settings say by now.
  *
  * @param node the node's name
- * @param name as the runtime calls itself
+ * @param name the name that the runtime reports for itself
  * @param cniConfig the folder with the node's network configuration
  * @param cgroupRoot the control group of the node's pods; empty for none
  */
@@ -45,7 +45,7 @@ public record UserRuntimeRecord(String node, Path socket, String name, Path cniC
     /**
      * Refuses a change of the runtime: the new one would start every pod a second time, with the same volumes.
      *
-     * @param socket that of the settings; empty for the node's own containerd
+     * @param socket the runtime's socket in the settings, or empty for the node's own containerd
      */
     public static void requireUnchanged(Path data, Optional<Path> socket) throws IOException {
         Optional<Path> noted = in(data).map(UserRuntimeRecord::socket);

@@ -13,13 +13,13 @@ public sealed interface ImageFile {
 
     /**
      * @param mode permission bits, as 0755
-     * @param content not copied: treat it as read-only
+     * @param content the file's bytes, which are not copied and must not be changed
      */
     @SuppressWarnings("ArrayRecordComponent") // files are compared by path, never by content
     record Regular(String path, int mode, int uid, int gid, byte[] content) implements ImageFile {}
 
     /**
-     * @param target as a process in the container resolves it
+     * @param target the path to which the link leads, as a process in the container resolves it
      */
     record Link(String path, String target) implements ImageFile {}
 

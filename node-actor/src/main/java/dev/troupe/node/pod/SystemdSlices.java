@@ -16,7 +16,7 @@ import java.util.List;
  * methods do nothing for other groups. They block.
  */
 public final class SystemdSlices {
-    /** Those of this machine. */
+    /** The slices of this machine. */
     public static final SystemdSlices OF_HOST =
             new SystemdSlices(Path.of("/run/systemd"), command -> Subprocess.output(command, ""));
 

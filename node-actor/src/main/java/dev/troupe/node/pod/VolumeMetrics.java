@@ -86,7 +86,7 @@ public final class VolumeMetrics {
     /**
      * Adds the claims of a pod, except those on file systems with a server.
      *
-     * @param paths by volume name
+     * @param paths the paths of the pod's volumes, by their names
      */
     static void mounted(Pod pod, Map<String, Path> paths) {
         Map<Claim, Path> claims = new HashMap<>();
@@ -119,7 +119,7 @@ public final class VolumeMetrics {
     /**
      * A volume that can be measured without waiting for a server.
      *
-     * @param claim empty for a folder that the node has made for the pod
+     * @param claim the name of its claim, or empty for a folder that the node has made for the pod
      */
     public record Mounted(Volume volume, String claim, Path path) {}
 

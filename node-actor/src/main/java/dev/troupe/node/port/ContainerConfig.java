@@ -6,9 +6,9 @@ import java.util.Map;
 /**
  * The configuration of one container.
  *
- * @param name of the container in its pod
+ * @param name the name of the container in its pod
  * @param attempt counts the instances of this container from 0; (name, attempt) is unique in a sandbox
- * @param image as the pod names it, kept for {@link ContainerStatus#image}
+ * @param image the image as the pod names it, which is kept for {@link ContainerStatus#image}
  * @param imageRef the image to run: the reference that pulling or inspecting it returned
  * @param logPath relative to {@link SandboxConfig#logDirectory}; empty for no log
  * @param cdiDevices names in the Container Device Interface, as {@code nvidia.com/gpu=0}; see {@link RuntimeVersion#hasCdi}

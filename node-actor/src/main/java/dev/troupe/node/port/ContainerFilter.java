@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * Which containers to list.
  *
- * @param sandboxId empty for those of every sandbox
+ * @param sandboxId the id of the containers' sandbox, or empty for every sandbox
  * @param labels all of them are required
  */
 public record ContainerFilter(String sandboxId, Map<String, String> labels) {

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A container's security settings.
  *
- * @param runAsUser null for the image's, unless {@code runAsUsername} is given
+ * @param runAsUser the user id; with null, {@code runAsUsername} or else the image decides
  * @param runAsUsername looked up in the image's /etc/passwd; empty for none
- * @param runAsGroup null for the user's own group; needs a user
+ * @param runAsGroup the group id, which needs a user; null for the user's own group
  * @param capabilities changes to the runtime's default ones
  * @param maskedPaths paths of /proc and /sys that read as empty
  * @param readonlyPaths paths of /proc and /sys that cannot be written
  * @param strictGroups whether the groups that the image gives its user are excluded
- * @param seLinux null for the runtime's choice
+ * @param seLinux the SELinux label, or null to let the runtime choose one
  */
 public record ContainerSecurity(
         NamespaceModes namespaces,

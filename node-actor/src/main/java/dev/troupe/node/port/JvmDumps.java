@@ -10,7 +10,7 @@ import java.util.concurrent.Flow;
 
 /** Takes dumps of the JVMs in the containers of this node. */
 public interface JvmDumps {
-    /** For a node that knows nothing of JVMs. */
+    /** The value for a node that knows nothing of JVMs. */
     JvmDumps NONE = new JvmDumps() {};
 
     /** Keeps what the threads of the container's JVM are doing, if it has one. Completes within two seconds, and never fails. */

@@ -10,9 +10,9 @@ import java.util.Map;
  * @param cpuPeriodMicros usually 100000
  * @param memoryLimitBytes hard limit
  * @param oomScoreAdj -1000 to 1000
- * @param cpusetCpus as {@code 0-3,5}
- * @param cpusetMems as {@code 0}
- * @param hugepageLimitBytes by page size, as {@code 2MB}
+ * @param cpusetCpus the processors that may be used, such as {@code 0-3,5}
+ * @param cpusetMems the memory nodes that may be used, such as {@code 0}
+ * @param hugepageLimitBytes the limits of huge pages by page size, such as {@code 2MB}
  * @param unified raw files of cgroup v2
  */
 public record LinuxResources(

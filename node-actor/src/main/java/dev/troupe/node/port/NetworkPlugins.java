@@ -15,7 +15,7 @@ public interface NetworkPlugins {
     /**
      * Makes them ready for a pod that does not use the node's network; fails with the cause if they cannot serve it.
      *
-     * @param annotations the pod's
+     * @param annotations the annotations of the pod
      * @return the type of a plugin that has been added for such pods, and that the runtime must have loaded first
      */
     CompletionStage<Optional<String>> prepare(Map<String, String> annotations);

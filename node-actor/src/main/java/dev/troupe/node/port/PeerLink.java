@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Carries questions about images to other nodes. */
 public interface PeerLink {
-    /** On a node's endpoint. */
+    /** The path of shared images on a node's endpoint. */
     String PATH = "/troupe/shared-images";
 
     int MAX_QUESTION_BYTES = 4096;

@@ -67,7 +67,7 @@ public interface PodAssignments {
     /**
      * Sets the listener, instead of an earlier one.
      *
-     * @param pod to be called with a pod's uid when the result of {@link #assigned} has changed by itself
+     * @param pod is called with a pod's uid when the result of {@link #assigned} has changed by itself
      */
     default void whenPodChanges(Consumer<String> pod) {}
 

@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param command replaces the image's entry point; empty keeps it
  * @param args replace the image's command; empty keeps it, unless {@code command} is given
- * @param workingDirectory empty for the image's
- * @param environment in order; a later variable wins over an earlier one and over the image's
+ * @param workingDirectory the directory in which it starts, or empty for that of the image
+ * @param environment the variables in their order; a later one wins over an earlier one and over those of the image
  * @param stdinOnce whether the input ends when the first attached client disconnects
  */
 public record ProcessSpec(

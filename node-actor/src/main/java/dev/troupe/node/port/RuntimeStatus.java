@@ -14,7 +14,7 @@ public record RuntimeStatus(Condition runtime, Condition network, Features featu
     /**
      * @param recursiveReadOnly whether it can make the mounts below a read-only mount read-only too
      * @param strictGroups whether it can exclude the groups that an image gives its user
-     * @param handlers empty if the runtime is too old to report them
+     * @param handlers the runtime's handlers, or an empty list if it is too old to report them
      */
     public record Features(boolean recursiveReadOnly, boolean strictGroups, List<Handler> handlers) {
 
@@ -22,7 +22,7 @@ public record RuntimeStatus(Condition runtime, Condition network, Features featu
             handlers = List.copyOf(handlers);
         }
 
-        /** Those of a runtime that reports no handlers. */
+        /** Creates the features of a runtime that reports no handlers. */
         public Features(boolean recursiveReadOnly, boolean strictGroups) {
             this(recursiveReadOnly, strictGroups, List.of());
         }
@@ -38,13 +38,14 @@ public record RuntimeStatus(Condition runtime, Condition network, Features featu
     /**
      * One way in which the runtime can run pods.
      *
-     * @param name empty for the default one, which the runtime usually reports under its name too
+     * @param name the handler's name, or empty for the default one, which the runtime usually reports under its name
+     *     too
      */
     public record Handler(String name, boolean recursiveReadOnly, boolean userNamespaces) {}
 
     /**
      * @param reason one CamelCase word; empty when ready
-     * @param message for humans; empty when ready
+     * @param message an explanation for people; empty when ready
      */
     public record Condition(boolean ready, String reason, String message) {}
 

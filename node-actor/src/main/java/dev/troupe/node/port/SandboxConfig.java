@@ -7,12 +7,12 @@ import java.util.Map;
 /**
  * The configuration of a pod sandbox.
  *
- * @param hostname of the pod's UTS namespace; empty with the node's network
+ * @param hostname the host name in the pod's UTS namespace; empty if the pod uses the node's network
  * @param logDirectory under which the containers' logs lie
  * @param dns the content of /etc/resolv.conf
  * @param portMappings host ports to forward to the pod
  * @param cgroupParent path of the pod's cgroup, as {@code /kubepods/burstable/pod<uid>}; empty for the runtime's choice
- * @param sysctls to set in the pod's namespaces
+ * @param sysctls the kernel parameters to set in the pod's namespaces
  * @param resources the sum of what its containers may use; {@link LinuxResources#NONE} if unknown
  * @param runtimeHandler the runtime's handler for it; empty for the default one
  */

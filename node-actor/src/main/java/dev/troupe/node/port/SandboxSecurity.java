@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The security settings of a sandbox (its pause container).
  *
- * @param runAsUser null for the image's
- * @param runAsGroup null for the image's; needs {@code runAsUser}
+ * @param runAsUser the user id, or null for that of the image
+ * @param runAsGroup the group id, which needs {@code runAsUser}; null for that of the image
  * @param privileged whether any container of the pod is privileged: only then may one be created in it
  * @param strictGroups whether the groups that the image gives its user are excluded
- * @param seLinux null for the runtime's choice
+ * @param seLinux the SELinux label, or null to let the runtime choose one
  */
 public record SandboxSecurity(
         NamespaceModes namespaces,

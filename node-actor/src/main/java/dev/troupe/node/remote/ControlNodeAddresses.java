@@ -41,7 +41,7 @@ public final class ControlNodeAddresses {
         this(configured, true, memory);
     }
 
-    /** For a worker that must not go round this address, whatever control nodes report. */
+    /** Returns the addresses for a worker that must use only this one, whatever control nodes report. */
     public static ControlNodeAddresses only(String address, Path memory) {
         return new ControlNodeAddresses(List.of(address), false, memory);
     }

@@ -192,7 +192,10 @@ public final class RemoteFeed implements ChangeFeed {
         }
     }
 
-    /** In one step: an object that this node has just come to need can be older than the list. */
+    /**
+     * Lists and subscribes in one step, because an object that this node has just come to need can be older than the
+     * list.
+     */
     @Override
     public Subscription follow(FeedFilter filter, Subscriber subscriber) {
         synchronized (mirror) {

@@ -101,7 +101,7 @@ public final class WorkerLease implements AutoCloseable {
      *
      * @param tls presents this node's certificate; returns another context when that is renewed
      * @param interval between two renewals, unless the control nodes ask for a longer one
-     * @param timeout of a request to one control node
+     * @param timeout the time limit of a request to one control node
      * @param renewed receives the remaining time of the lease in nanoseconds at each renewal
      * @param threads platform threads on a node with real pods: a virtual thread would wait for others that compute
      */

@@ -37,7 +37,7 @@ public final class ImageTraffic implements PeerLink {
         this.calls = calls;
     }
 
-    /** Until this is called, other nodes get nothing. */
+    /** Sets what answers the requests of other nodes. Until this is called, they get nothing. */
     public void answerWith(Answers given) {
         answers = given;
     }

@@ -19,7 +19,9 @@ public interface KubeletReviews {
     /** Whether a user may apply this verb to this subresource of the node. */
     CompletionStage<Boolean> allows(UserInfo user, String verb, String subresource);
 
-    /** For a control node, which knows all keys and roles itself. Workers use {@link RemoteReviews}. */
+    /**
+     * Returns the reviews of a control node, which knows all keys and roles itself. Workers use {@link RemoteReviews}.
+     */
     static KubeletReviews local(String node, Tokens tokens, Authorizer authorizer) {
         return new KubeletReviews() {
             @Override

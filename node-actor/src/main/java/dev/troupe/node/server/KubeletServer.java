@@ -60,9 +60,9 @@ public final class KubeletServer {
      * @param host the node's address
      * @param local the node's pods
      * @param images the node's images
-     * @param damage empty for a server that takes no faults
-     * @param reviews for callers other than control nodes and administrators
-     * @param feed to wait for changes that an API server has already seen, and for revoked certificates
+     * @param damage applies the faults of chaos runs to this node; empty for a server that accepts no faults
+     * @param reviews authenticates and authorizes callers other than control nodes and administrators
+     * @param feed is used to wait for changes that an API server has already seen, and to learn of revoked certificates
      */
     public static CompletionStage<KubeletServer> start(
             String host,

@@ -32,7 +32,7 @@ public final class StaticPods {
     /**
      * Reads the pods that the previous JVM has left. Blocks briefly.
      *
-     * @param folder with the manifests; empty for none
+     * @param folder the folder with the manifests, or empty for none
      * @param state the agent's directory
      */
     public StaticPods(String node, Optional<Path> folder, Path state) {

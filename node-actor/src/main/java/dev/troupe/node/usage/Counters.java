@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * What was read at one time.
  *
  * @param cpuNanos processor time since the start
- * @param details not from the runtime
+ * @param details the further figures, which do not come from the runtime
  */
 public record Counters(Instant at, long cpuNanos, long workingSetBytes, Details details) {
     /** Two readings that are closer give no useful rate. */
@@ -30,7 +30,7 @@ public record Counters(Instant at, long cpuNanos, long workingSetBytes, Details 
      * @param rssBytes memory that belongs to no file
      * @param periods how many times the group got processor time by its limit
      * @param throttledPeriods how many of these ended early, because the limit was reached
-     * @param limitBytes of memory; 0 for none
+     * @param limitBytes the memory limit, or 0 for none
      */
     public record Details(
             long usedBytes,

@@ -46,7 +46,7 @@ public final class NodeFile {
                 parse(file, warnings).withFallback(ConfigFactory.load()).resolve());
     }
 
-    /** Only what the file itself says, without defaults. */
+    /** Reads only what the file itself says, without defaults. A missing file counts as empty. */
     public static Config parse(Path file, Consumer<String> warnings) {
         if (!Files.exists(file)) {
             return ConfigFactory.empty();

@@ -20,7 +20,7 @@ public final class SettingsFile {
     private SettingsFile() {}
 
     /**
-     * @param settings by path; keys of maps among the values are not paths and may contain dots
+     * @param settings the values by their paths; the keys of maps among the values are not paths and may contain dots
      * @param further counts where the settings have no value
      */
     public static String text(Map<String, Object> settings, Config further) {

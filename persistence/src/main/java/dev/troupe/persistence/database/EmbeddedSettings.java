@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param binaries the directory for the server's unpacked programs, one subdirectory per version; several clusters may
  *     share it
  * @param systemUser runs the server if this process is root, since PostgreSQL refuses to run as root
- * @param port 0 selects a free port at the first start and keeps it
+ * @param port the server's port; 0 selects a free port at the first start and keeps it
  * @param sharedBuffersMib PostgreSQL's {@code shared_buffers}
  * @param maxConnections PostgreSQL's {@code max_connections}
  * @param startTimeout how long a start may take, including recovery after a crash
@@ -31,7 +31,7 @@ public record EmbeddedSettings(
         Duration vacuumEvery,
         boolean durable) {
 
-    /** With the defaults for {@code vacuumEvery} and {@code durable}. */
+    /** Creates settings with the defaults for {@code vacuumEvery} and {@code durable}. */
     public EmbeddedSettings(
             Path directory,
             Path binaries,

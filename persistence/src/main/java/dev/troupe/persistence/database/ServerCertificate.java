@@ -16,7 +16,7 @@ public final class ServerCertificate {
      * Installs the certificate and key, unless they are installed already. A running server uses them for new
      * connections; existing ones continue.
      *
-     * @param directory that of the server's {@link EmbeddedSettings}
+     * @param directory the directory in the server's {@link EmbeddedSettings}
      * @param systemUser the user who runs the server
      */
     public static void install(Path directory, String systemUser, Path certificate, Path key) throws IOException {

@@ -55,7 +55,7 @@ public final class RowCipher {
         return new RowCipher(keys);
     }
 
-    /** For reading, with the keys that a transaction sees. */
+    /** Returns a cipher for reading, with the keys that a transaction sees. */
     public static RowCipher within(Connection transaction, Database database, KeyEncryptionKey master)
             throws SQLException {
         KeyRing keys = new KeyRing(database, master);

@@ -14,7 +14,8 @@ public interface BackupSource {
     /**
      * Writes the rows after a revision, and returns the newest revision.
      *
-     * @return empty if the journal does not continue from there: it was compacted, or is in another era
+     * @return the newest revision, or empty if the journal does not continue from there because it was compacted or is
+     *     in another era
      */
     OptionalLong writeChanges(long after, OutputStream target, Instant now) throws IOException;
 
@@ -27,7 +28,7 @@ public interface BackupSource {
     /**
      * Reads the beginning of a backup.
      *
-     * @param whole false for a file of changes
+     * @param whole true for a full backup, and false for a file of changes
      */
     Origin origin(InputStream backup, boolean whole) throws IOException;
 

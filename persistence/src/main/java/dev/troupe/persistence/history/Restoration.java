@@ -94,7 +94,7 @@ public final class Restoration {
             this(keys, force, moment, 0);
         }
 
-        /** With a further revision that clients may have seen. */
+        /** Returns these options with a further revision that clients may have seen. */
         public Options knowing(long revision) {
             return new Options(keys, force, moment, Math.max(known, revision), newer);
         }
@@ -136,7 +136,7 @@ public final class Restoration {
         });
     }
 
-    /** As {@link #backUp}, before the journal is replaced. */
+    /** Requires that the cluster is stopped, and calls {@link #backUp} before the journal is replaced. */
     public static void save(Database database, Path copy) throws IOException, SQLException {
         try (Connection connection = database.dedicated()) {
             requireStopped(connection);

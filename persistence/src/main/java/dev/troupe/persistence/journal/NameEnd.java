@@ -3,7 +3,7 @@ package dev.troupe.persistence.journal;
 /**
  * The highest row of a name, as far as it decides which entry may follow. The journal's trigger makes the same decision.
  *
- * @param revision 0 if the name has no row
+ * @param revision the revision of the row, or 0 if the name has no row
  * @param number its sequence number; 0 likewise
  */
 public record NameEnd(long revision, long number, boolean deleted) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ordering its revision
  * @param serializerId the Pekko serializer of the payload
- * @param manifest that serializer's manifest
+ * @param manifest the manifest that this serializer needs to read the payload
  */
 public record Row(
         long ordering, String persistenceId, long sequenceNumber, int serializerId, String manifest, byte[] payload) {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * An atomic write of one persistent actor.
  *
- * @param rows of one persistence id, in sequence
+ * @param rows the rows to write, which have one persistence id and are in sequence
  * @param done completes after the commit, or fails with a {@link JournalException}
  */
 public record WriteJob(List<PendingRow> rows, CompletableFuture<Void> done) {

@@ -96,7 +96,7 @@ public final class JournalGroup implements Replicas {
         return standings.active();
     }
 
-    /** For the journal's writer. */
+    /** Returns the store to which the journal's writer hands its batches. */
     public BatchStore store() {
         return store;
     }

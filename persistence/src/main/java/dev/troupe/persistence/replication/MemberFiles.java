@@ -21,7 +21,7 @@ public interface MemberFiles {
         }
     }
 
-    /** Empty unless this node has the log that belongs to this state. */
+    /** Returns the member's identity, or empty unless this node has the log that belongs to this state. */
     Optional<MemberIdentity> identity(GroupState state) throws IOException;
 
     void write(MemberIdentity member) throws IOException;
@@ -36,7 +36,10 @@ public interface MemberFiles {
 
     void caughtUp() throws IOException;
 
-    /** From here on the database may contain entries that were never committed, so it must not follow the log again. */
+    /**
+     * Marks the start of a recovery. From here on the database may contain entries that were never committed, so it
+     * must not follow the log again.
+     */
     void beginRecovery() throws IOException;
 
     boolean isRecovering();

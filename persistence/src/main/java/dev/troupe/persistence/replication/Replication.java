@@ -183,7 +183,7 @@ public final class Replication {
         return atStart != null;
     }
 
-    /** Empty while this node writes to its database directly. */
+    /** Returns the group that replicates the journal, or empty while this node writes to its database directly. */
     public Optional<JournalGroup> group() {
         return Optional.ofNullable(group);
     }

@@ -44,11 +44,11 @@ public final class SurvivorRecovery {
     /**
      * What a survivor has.
      *
-     * @param term of the last entry in its log
-     * @param index of that entry
+     * @param term the term of the last entry in its log
+     * @param index the index of that entry
      * @param revision the newest one in its database
      * @param others the names of the other members
-     * @param answering those of them that answer
+     * @param answering the names of the other members that answer
      */
     public record Survivor(long term, long index, long revision, List<String> others, List<String> answering) {}
 
@@ -138,7 +138,7 @@ public final class SurvivorRecovery {
     /**
      * The newest write that a recovery would keep.
      *
-     * @param revision at most, because the log's rows may be refused or repeated
+     * @param revision an upper bound of its revision, because the log's rows may be refused or repeated
      */
     public record LastWrite(long revision, Instant time) {}
 

@@ -28,7 +28,7 @@ public final class TimeoutStretch {
         peakAt = nanoTime.getAsLong();
     }
 
-    /** From 1 to {@link #LARGEST}. */
+    /** Returns the present factor for timeouts, from 1 to {@link #LARGEST}. */
     public synchronized double factor() {
         return Math.max(1, peak - (nanoTime.getAsLong() - peakAt) / FALL_NANOS);
     }

@@ -68,7 +68,7 @@ public final class RebalancePlan {
 
     /**
      * @param scheduler the {@code schedulerName} of the pods that may move
-     * @param weights of that scheduler's scores, if not the defaults
+     * @param weights the weights of that scheduler's scores by name, where they differ from the defaults
      */
     RebalancePlan(ClusterObjects cluster, String scheduler, Map<String, Integer> weights) {
         ScalarResourceIndex names = new ScalarResourceIndex();

@@ -59,7 +59,7 @@ public final class Rebalancing {
 
     /**
      * @param scheduler the {@code schedulerName} of the pods that may move
-     * @param weights of that scheduler's scores, if not the defaults
+     * @param weights the weights of that scheduler's scores by name, where they differ from the defaults
      * @param timeout how long a replacement may take to become Ready
      */
     public Rebalancing(ClusterObjects cluster, String scheduler, Map<String, Integer> weights, Duration timeout) {

@@ -35,7 +35,7 @@ public final class SchedulingCycle {
     private int concerned;
 
     /**
-     * @param weights by the name of a score, if not the default weight
+     * @param weights the weights of scores by name, where they differ from the defaults
      * @param percentageOfNodesToScore 1 to 100, or 0 for a value that depends on the size of the cluster
      */
     public SchedulingCycle(

@@ -147,7 +147,7 @@ public final class SchedulingQueue {
         return entry == null ? 0 : entry.attempts;
     }
 
-    /** Since when the pod has been in the queue; null if it is not. */
+    /** Returns since when the pod has been in the queue, or null if it is not there. */
     public @Nullable Instant since(String uid) {
         Waiting entry = waiting.get(uid);
         return entry == null ? null : entry.since;

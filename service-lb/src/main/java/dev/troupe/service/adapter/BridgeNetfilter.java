@@ -20,7 +20,7 @@ public final class BridgeNetfilter {
     private final Path settings;
     private final List<String> load;
 
-    /** For this process's network namespace. */
+    /** Creates one for the network namespace of this process. */
     public BridgeNetfilter() {
         this(Path.of("/proc/sys/net/bridge"), List.of("modprobe", "br_netfilter"));
     }

@@ -43,7 +43,7 @@ public final class MulticastHeartbeats implements HeartbeatChannel {
 
     /**
      * @param own an address of this machine, on the link to the other nodes
-     * @param port of all nodes
+     * @param port the UDP port that all nodes use
      * @throws IOException if the link has no multicast, or another program uses the port
      */
     public static MulticastHeartbeats open(String own, int port) throws IOException {

@@ -34,7 +34,7 @@ public final class ServiceHealthServer implements AutoCloseable {
     private final TakenPorts taken;
 
     /**
-     * @param address the node's; another program may use the port on another address
+     * @param address the address of the node; another program may use the port on another address
      * @param taken receives ports that others use
      */
     public ServiceHealthServer(String address, TakenPorts taken) {
@@ -64,7 +64,7 @@ public final class ServiceHealthServer implements AutoCloseable {
      * Sets the answer on a Service's port. One caller at a time.
      *
      * @param service {@code namespace/name}
-     * @param port of this node, 0 for none
+     * @param port the Service's port for health checks on this node, or 0 for none
      * @param backends how many of its pods on this node are ready, for each of its families
      * @return whether the port is open; retry if another program uses it
      */

@@ -18,7 +18,7 @@ public final class UdpPort {
         this.number = number;
     }
 
-    /** As {@code dnsmasq (pid 812)}; empty if the port is free. */
+    /** Returns the program that holds the port, such as {@code dnsmasq (pid 812)}, or empty if the port is free. */
     public synchronized Optional<String> holder() {
         List<String> now = PortHolders.inodes(Protocol.UDP, SocketTable.onAny(number));
         if (!now.equals(sockets)) {

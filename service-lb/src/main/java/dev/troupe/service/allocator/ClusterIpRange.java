@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 /**
  * One range of Services' addresses.
  *
- * @param all of them; the first is never allocated, nor the last of an IPv4 range
+ * @param all all addresses of the range; the first is never allocated, nor is the last of an IPv4 range
  */
 public record ClusterIpRange(IpNetwork all) {
     private static final int SMALLEST_PART = 16;

@@ -12,7 +12,10 @@ import java.util.Optional;
 public final class ClusterIps {
     private ClusterIps() {}
 
-    /** At most one address of each family, the primary one first. None for a headless Service or an external name. */
+    /**
+     * Returns a Service's cluster IPs: at most one of each family, the primary one first. A headless Service and an
+     * external name have none.
+     */
     public static List<IpAddress> of(JsonNode service) {
         List<IpAddress> addresses = new ArrayList<>(2);
         IpAddress.read(ServiceSpecs.clusterIp(service)).ifPresent(primary -> {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * Troupe's packets that other firewalls of the same machine must accept. An accept in Troupe's own table is not enough:
  * a packet that any table drops is lost.
  *
- * @param family of the packets
- * @param rules for the accepted packets
+ * @param family the IP family of the packets
+ * @param rules the rules that accept the packets
  * @param former rules of older versions, which accept too much
  * @param trusted what firewalld's zone {@code trusted} needs for that, as {@code interface=tr-1a2b3c}
  * @param mark a word that identifies rules about these packets in any firewall

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param own the addresses of this machine, without those that it has for Services, and the API's shared address
  * @param others further addresses that the cluster depends on, such as those of the other nodes
  * @param tcpPorts stay the machines' at all these addresses
- * @param udpPorts the same
+ * @param udpPorts the UDP ports that the machines keep at all these addresses
  */
 public record MachineAccess(Set<IpAddress> own, Set<IpAddress> others, Set<Integer> tcpPorts, Set<Integer> udpPorts) {
     /** Nothing is protected. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which packets of pods keep their source address. All networks are of one family.
  *
- * @param podSubnet of this node
+ * @param podSubnet the subnet of this node's pods
  * @param podNetworks in which pods' own addresses are known: the subnets of all nodes
  * @param serviceNetworks the ranges of cluster IPs, without overlaps; packets for an unused one are rejected
  * @param bridgeShown whether packets on the pods' bridge pass the rules as well: only then does the node recognise
@@ -43,7 +43,7 @@ public record MasqueradeConfig(
         this(podSubnet, podNetworks, Stream.ofNullable(serviceNetwork).toList(), bridgeShown, true);
     }
 
-    /** Without Services. */
+    /** Creates a configuration without Services. */
     public MasqueradeConfig(IpNetwork podSubnet, List<IpNetwork> podNetworks) {
         this(podSubnet, podNetworks, List.of(), false, true);
     }

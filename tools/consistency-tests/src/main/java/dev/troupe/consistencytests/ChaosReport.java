@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  * @param uncertain operations without an answer, or with one that does not show the result
  * @param events delivered by watches
  * @param resumed how often a watch ended or broke, and was resumed
- * @param indexes of Jobs that ran to their end
+ * @param indexes how many indexes of Jobs ran to their end
  * @param lives pods of StatefulSets that ran, with those that replaced others
  * @param reused names that took a new object after a compaction and a restart
- * @param longestRecoveryMillis from a fault's end until every server reported all nodes Ready, and accepted a write
- * @param violations of rules that must always hold
+ * @param longestRecoveryMillis the longest time from a fault's end until every server reported all nodes Ready, and
+ *     accepted a write
+ * @param violations the violations of rules that must always hold
  */
 public record ChaosReport(
         Map<FaultKind, Integer> faults,

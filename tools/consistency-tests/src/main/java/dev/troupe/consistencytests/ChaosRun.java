@@ -17,7 +17,7 @@ public final class ChaosRun {
      *
      * @param nodes how many, all of them control nodes; at least three, so that a majority survives the loss of one
      * @param duration after which no further fault begins; null for one fault of each kind
-     * @param seed of all random choices; the timing of threads and of the network still varies
+     * @param seed the seed of all random choices; the timing of threads and of the network still varies
      * @param sharedDatabase whether the nodes share one database, as with an external one, and do not replicate the journal
      */
     public record Settings(int nodes, @Nullable Duration duration, long seed, boolean sharedDatabase) {

@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * The settings {@code troupe.wireguard}.
  *
- * @param keyLifetime zero if keys are replaced only on demand
+ * @param keyLifetime how long a key is used, or zero if keys are replaced only on demand
  * @param clearPorts TCP ports of nodes that are reached without the tunnel, besides Troupe's own
  */
 public record EncryptionSettings(int udpPort, Duration keyLifetime, NodeSite site, Set<Integer> clearPorts) {

@@ -77,7 +77,7 @@ public final class TunnelKeeper {
      * Sets up everything. The rules come first, so that they hold whatever fails after them.
      *
      * @param members all nodes; null while they are unknown, for those that were known last
-     * @param retiredKey is replaced if it is this node's
+     * @param retiredKey a key that must no longer be used; if it is this node's key, the node replaces it
      */
     public synchronized Outcome encrypt(TunnelEnd configured, @Nullable List<Member> members, String retiredKey)
             throws IOException {

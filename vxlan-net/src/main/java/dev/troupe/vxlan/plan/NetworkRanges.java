@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The address ranges of a cluster. They must not overlap, because a node distinguishes them only by address.
  *
- * @param pods of all nodes' pods
+ * @param pods the addresses of all nodes' pods
  * @param services the cluster IPs
  * @param underlay the network between the nodes; empty if it is unknown
  */

@@ -39,7 +39,7 @@ public record OccupiedRanges(List<Use> uses) {
                 .mapToObj(format::formatted);
     }
 
-    /** At most one for each range. The free ranges that they name can be used together. */
+    /** Returns at most one overlap for each range. The free ranges that the overlaps suggest can be used together. */
     public List<Overlap> overlaps(IpRanges pods, IpRanges services) {
         List<IpNetwork> taken = new ArrayList<>(pods.networks());
         taken.addAll(services.networks());

@@ -8,9 +8,9 @@ import java.util.List;
  * Another node, with what this one needs to send packets to its pods.
  *
  * @param node its name
- * @param subnets of its pods, in the families that both nodes use; see {@link Vtep#addressIn}
+ * @param subnets the subnets of its pods, in the families that both nodes use; see {@link Vtep#addressIn}
  * @param address where it receives VXLAN datagrams: its address on the underlay
- * @param mac its VTEP's
+ * @param mac the hardware address of its VTEP
  */
 public record Peer(String node, IpRanges subnets, String address, String mac) {
 

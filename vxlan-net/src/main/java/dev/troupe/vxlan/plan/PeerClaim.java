@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node its name
  * @param created when the Node was created; an empty text if that is unknown
- * @param subnets of its pods, the primary one first
+ * @param subnets the subnets of its pods, the primary one first
  * @param address its address on the underlay
  * @param mac its VTEP's hardware address
  */

@@ -29,7 +29,7 @@ public record PluginChain(List<JsonNode> plugins) {
         }
     }
 
-    /** That of a network configuration. */
+    /** Returns the plugins that follow the first one in a network configuration. */
     public static PluginChain of(String conflist) {
         return new PluginChain(
                 Json.read(conflist).path("plugins").valueStream().skip(1).toList());
@@ -39,7 +39,7 @@ public record PluginChain(List<JsonNode> plugins) {
         return plugins.stream().anyMatch(plugin -> Json.text(plugin, "type").equals(type));
     }
 
-    /** The same with {@link #BANDWIDTH}. */
+    /** Returns the same chain with the plugin {@link #BANDWIDTH}. */
     public PluginChain withBandwidth() {
         ObjectNode plugin = Json.object().put("type", BANDWIDTH);
         plugin.putObject("capabilities").put(BANDWIDTH, true);

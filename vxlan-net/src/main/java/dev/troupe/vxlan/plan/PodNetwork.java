@@ -12,9 +12,10 @@ import java.util.List;
 /**
  * The network that the pods of one node share.
  *
- * @param name of the network, unique on the machine: the CNI library stores results under it in a folder of its own
+ * @param name the name of the network, which must be unique on the machine: the CNI library stores results under it in
+ *     a folder of its own
  * @param bridge the network device that connects the pods, at most {@value #MAX_DEVICE_NAME} characters
- * @param subnets of this node's pods; each pod gets an address in each
+ * @param subnets the subnets of this node's pods; each pod gets an address in each
  * @param mtuBytes the largest packet of a pod: the underlay's less VXLAN's overhead
  * @param reservations the folder in which the used addresses are recorded
  */
@@ -22,7 +23,7 @@ public record PodNetwork(String name, String bridge, IpRanges subnets, int mtuBy
     /** The overhead of VXLAN over IPv4 in the underlay's packets. */
     public static final int VXLAN_BYTES = 50;
 
-    /** The same over IPv6. */
+    /** The overhead of VXLAN over IPv6, in bytes. */
     public static final int VXLAN_BYTES_V6 = 70;
 
     /** The device that connects the pods of a node. */
@@ -97,18 +98,18 @@ public record PodNetwork(String name, String bridge, IpRanges subnets, int mtuBy
     /**
      * The default network of a node: all names begin with {@code name}, and all files are under {@code directory}.
      *
-     * @param mtuBytes of pods, see {@link #mtuOver}
+     * @param mtuBytes the largest packet of a pod; see {@link #mtuOver}
      */
     public static PodNetwork of(String name, IpNetwork subnet, int mtuBytes, Path directory) {
         return new PodNetwork(name, BRIDGE, new IpRanges(List.of(subnet)), mtuBytes, directory.resolve("reservations"));
     }
 
-    /** The same with other subnets. */
+    /** Returns the same network with other subnets. */
     public PodNetwork with(IpRanges others) {
         return new PodNetwork(name, bridge, others, mtuBytes, reservations);
     }
 
-    /** The same with another MTU. */
+    /** Returns the same network with another MTU. */
     public PodNetwork withMtu(int bytes) {
         return new PodNetwork(name, bridge, subnets, bytes, reservations);
     }

@@ -19,7 +19,7 @@ import java.util.UUID;
  * @param underlayAddress this node's address there, of either family
  * @param mac the device's own address, see {@link #macOf}
  * @param mtuBytes the largest packet inside of the tunnel
- * @param subnets of this node's pods; the device has an address in each, see {@link #addressIn}
+ * @param subnets the subnets of this node's pods; the device has an address in each, see {@link #addressIn}
  * @param forwarder what encapsulates frames
  */
 public record Vtep(
@@ -84,12 +84,12 @@ public record Vtep(
         return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, subnets, other);
     }
 
-    /** The same with other subnets. */
+    /** Returns the same end point with other subnets. */
     public Vtep with(IpRanges others) {
         return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, others, forwarder);
     }
 
-    /** The same with another MTU. */
+    /** Returns the same end point with another MTU. */
     public Vtep withMtu(int bytes) {
         return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, bytes, subnets, forwarder);
     }

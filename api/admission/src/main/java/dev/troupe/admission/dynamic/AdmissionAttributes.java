@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * What webhooks and policies learn about a request. The trees are shared and must not be changed.
  *
  * @param types the versions of the resource; first that of the objects, which for a custom kind is the one that the request names
- * @param subresource empty for the object itself
- * @param namespace empty for cluster-scoped objects; for a Namespace its own name
+ * @param subresource the subresource, or empty for the object itself
+ * @param namespace the object's namespace, which for a Namespace is its own name; empty for other cluster-scoped
+ *     objects
  * @param object the object after the request; null for deletions
  * @param oldObject the object before the request; null if there is none
  * @param options the request's options, as {@code CreateOptions}

@@ -52,7 +52,7 @@ public final class HookTable {
 
     /**
      * @param conversions how hooks see objects in the version that they ask for
-     * @param sources in the order in which their hooks are asked
+     * @param sources the sources of hooks, in the order in which their hooks are asked
      */
     public HookTable(ChangeFeed feed, Kinds kinds, Conversions conversions, List<HookSource> sources) {
         this.kinds = kinds;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource the plural name
  * @param kind the kind of the objects in requests; for {@code scale} and the like another one than the resource's
  * @param schema the name of the type of these objects; empty if there is none for requests of this resource
- * @param conversion from and to the stored version
+ * @param conversion converts objects from and to the stored version
  */
 public record ResourceType(
         String group, String version, String resource, Kind kind, String schema, Conversion conversion) {
@@ -39,8 +39,8 @@ public record ResourceType(
     /**
      * The versions of a resource, the stored one first; empty for a subresource that only Troupe itself uses.
      *
-     * @param subresource empty for the resource itself
-     * @param conversions those of all kinds
+     * @param subresource the subresource, or empty for the resource itself
+     * @param conversions the conversions of all kinds
      */
     public static List<ResourceType> of(KindDefinition kind, String subresource, Conversions conversions) {
         CustomVersions custom = kind.custom();

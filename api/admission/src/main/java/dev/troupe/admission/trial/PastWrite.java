@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The request that a row of the journal stands for.
  *
  * @param old the object before it; null if there was none
- * @param subresource empty for the object itself
+ * @param subresource the subresource, or empty for the object itself
  */
 public record PastWrite(
         JournalEntry entry,

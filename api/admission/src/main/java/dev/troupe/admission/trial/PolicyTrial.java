@@ -35,7 +35,7 @@ public final class PolicyTrial {
     /**
      * @param items policies, bindings, parameters and Namespaces
      * @param level a Pod Security level for all namespaces, as {@code baseline} or {@code restricted:v1.30}; empty for none
-     * @param namespace for parameters that name none
+     * @param namespace the namespace for parameters that name none
      * @throws ApiException if the objects are not valid, or need what the caller may not read
      */
     public PolicyTrial(JsonNode items, String level, String namespace, TrialContext context) {

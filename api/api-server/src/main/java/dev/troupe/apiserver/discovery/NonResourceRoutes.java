@@ -27,7 +27,7 @@ public final class NonResourceRoutes {
 
     /**
      * @param serverAddress {@code host:port} for {@code /api}
-     * @param issuer null for an API that issues no tokens
+     * @param issuer the documents of the token issuer, or null for an API that issues no tokens
      */
     public NonResourceRoutes(
             HealthHandler health,

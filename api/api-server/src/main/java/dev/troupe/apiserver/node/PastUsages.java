@@ -12,8 +12,8 @@ import java.util.Map;
 /** The usage that nodes have recorded. */
 public interface PastUsages {
     /**
-     * @param tables by node
-     * @param missing for each node that gave none, why
+     * @param tables the table of each node, by the node's name
+     * @param missing the reason for each node that gave no table
      */
     record Answers(Map<String, UsageTable> tables, Map<String, String> missing) {}
 

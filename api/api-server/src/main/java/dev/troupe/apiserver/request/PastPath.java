@@ -31,7 +31,7 @@ public record PastPath(String moment, String rest) {
     private static final Set<String> READING = Set.of("get", "head", "list", "watch");
     private static final String PREFIX = HistoryPaths.AT + '/';
 
-    /** Null for all other paths. */
+    /** Splits a path that leads into the past, and returns null for all other paths. */
     public static @Nullable PastPath of(String path) {
         if (!path.startsWith(PREFIX)) {
             return null;

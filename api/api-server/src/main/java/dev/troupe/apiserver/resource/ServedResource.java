@@ -18,7 +18,7 @@ import java.util.List;
  * @param group the group in which it is served
  * @param version the version in which it is served
  * @param schema the type of its bodies in this version; empty for custom kinds
- * @param conversion from and to the stored version
+ * @param conversion converts objects from and to the stored version
  * @param verbs the verbs in discovery; kinds that are not stored can only be created
  */
 public record ServedResource(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * An authenticated and authorized request for a resource, with its body.
  *
  * @param origin identifies the request in the writes that it causes; null if nothing does
- * @param body empty if absent
+ * @param body the request's body, which is empty if it has none
  * @param bodyWarnings receives the warnings about the body, which the client gets even if the request is refused
  */
 public record ApiRequest(

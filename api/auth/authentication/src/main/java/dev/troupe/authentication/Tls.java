@@ -34,7 +34,7 @@ public final class Tls {
         show(options, new ShownIdentity(identity), nativeTls);
     }
 
-    /** As the other method, but sends the certificates that {@code issuers} gives too. */
+    /** Presents the identity together with the certificates that {@code issuers} returns for it. */
     public static void showWithIssuers(
             TCPSSLOptions options,
             Supplier<Identity> identity,

@@ -21,7 +21,7 @@ public interface Tokens {
     /**
      * The token's owner if it is valid for one of these audiences; empty if not.
      *
-     * @param audiences empty for the API server
+     * @param audiences the audiences to accept, or an empty list for the API server
      */
     default Optional<Reviewed> review(String token, List<String> audiences) {
         return caller(token).map(caller -> new Reviewed(caller, List.of()));

@@ -61,9 +61,9 @@ public final class Authorizer {
     /**
      * Returns whether roles allow a verb.
      *
-     * @param resource as in keys: {@code deployments.apps}
-     * @param namespace empty to count only ClusterRoleBindings
-     * @param name empty for all objects
+     * @param resource the resource with its group, as in keys: {@code deployments.apps}
+     * @param namespace the namespace of the request, or empty to count only ClusterRoleBindings
+     * @param name the name of the object, or empty for all objects
      */
     public boolean rolesAllow(UserInfo caller, String verb, String resource, String namespace, String name) {
         int dot = resource.indexOf('.');

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The paths of the cluster's history, which need other rights than objects. */
 public final class HistoryPaths {
-    /** With which they all begin. */
+    /** The prefix with which all these paths begin. */
     public static final String PREFIX = "/troupe/";
 
     /** Finds a moment. Below it and a revision is the API as it was. */

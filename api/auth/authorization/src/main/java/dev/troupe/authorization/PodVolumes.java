@@ -27,7 +27,7 @@ public record PodVolumes(ChangeFeed feed) {
     /**
      * Whether a volume of the pod, or the CSI driver of one, needs a token for this audience.
      *
-     * @param audience empty for the API server
+     * @param audience the audience of the token, or empty for the API server
      */
     public boolean needToken(StoredObject pod, String audience) {
         JsonNode volumes = pod.view().path("spec").path("volumes");

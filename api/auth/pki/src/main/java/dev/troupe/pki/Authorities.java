@@ -8,7 +8,7 @@ import java.util.Optional;
 /** The CAs that are trusted now: one, or more during a {@link CaRotation}. The first one signs new certificates. */
 @FunctionalInterface
 public interface Authorities {
-    /** Never empty. */
+    /** Returns the certificates of the authorities, of which there is at least one. */
     List<X509Certificate> certificates();
 
     /** Always the same ones. */

@@ -24,7 +24,7 @@ public record CaRotation(String id, Step step, X509Certificate certificate, X509
     private static final String CROSS = CaFiles.CROSS;
     private static final String FAILED = " failed: ";
 
-    /** In their order. */
+    /** The steps of a rotation, in their order. */
     public enum Step {
         /** Nodes accept the new CA too. */
         TRUST,

@@ -61,7 +61,7 @@ public final class ClientCertificates {
         return certified(chain).map(Certified::caller);
     }
 
-    /** As {@link #caller}, with the earliest expiration in the chain. */
+    /** Returns the {@link #caller} together with the earliest expiration in the chain. */
     public Optional<Certified> certified(Certificate[] chain) {
         Instant end = authorities.certificates().stream()
                 .map(authority -> authority.getNotAfter().toInstant())

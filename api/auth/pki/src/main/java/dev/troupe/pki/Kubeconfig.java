@@ -95,7 +95,7 @@ public final class Kubeconfig {
     /**
      * The same kubeconfig with another namespace in its context.
      *
-     * @param text as {@link #text} writes it
+     * @param text a kubeconfig as {@link #text} writes it
      * @param namespace a valid name, which cannot add to the YAML
      */
     public static String inNamespace(String text, String namespace) {

@@ -70,7 +70,7 @@ public final class KubeconfigContext {
                 config.fields().at("/contexts/0/context"));
     }
 
-    /** Those of {@code current-context}, as kubectl takes them. */
+    /** Reads the entries of the file's {@code current-context}, as kubectl takes them. */
     public static KubeconfigContext current(Path file) throws IOException {
         return merged(List.of(file), "");
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serial the serial number; null for all certificates of the user
  * @param user the name in the certificate
- * @param time without a serial number, certificates that were issued before this whole second are invalid; otherwise
- *     the time of the revocation, for information
+ * @param time the whole second before which the user's certificates must have been issued to be invalid. With a serial
+ *     number, it is the time of the revocation, and serves only as information
  */
 public record Revocation(@Nullable BigInteger serial, String user, Instant time) {
     private static final String ONE = "certificate.";

@@ -91,7 +91,7 @@ public final class RevocationList {
                 && contains(certificate, ClientCertificates.subject(certificate).user());
     }
 
-    /** As the other method, for a certificate whose user is known. */
+    /** Returns whether a certificate of this user is revoked, by its serial number or by the time of its issue. */
     public boolean contains(X509Certificate certificate, String user) {
         if (serials.contains(certificate.getSerialNumber())) {
             return true;

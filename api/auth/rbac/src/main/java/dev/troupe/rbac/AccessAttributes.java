@@ -6,8 +6,8 @@ package dev.troupe.rbac;
  * @param verb the API verb, or the HTTP method in lower case for other paths
  * @param group the API group, empty for the core group and for other paths
  * @param resource the plural, empty for other paths
- * @param subresource empty for the object itself
- * @param name empty for requests that name no object
+ * @param subresource the subresource, or empty for the object itself
+ * @param name the name of the object, or empty if the request names none
  * @param path the path of a non-resource request, else empty
  */
 public record AccessAttributes(

@@ -55,7 +55,7 @@ public final class ComponentAuthorizer {
         this.clock = clock;
     }
 
-    /** From now on, only the roles in the database are valid. */
+    /** Notes that the roles have been stored. From now on, only the roles in the database are valid. */
     public void rolesExist() {
         rolesExist = true;
     }

@@ -14,7 +14,7 @@ import java.util.Set;
  * One rule of a role. {@code *} means all verbs, groups or resources.
  *
  * @param resources {@code pods}, {@code pods/log} or, for one subresource of all resources, {@code *}{@code /scale}
- * @param resourceNames empty for all objects
+ * @param resourceNames the names of the objects that the rule covers, or an empty set for all objects
  * @param nonResourceUrls paths; one that ends with {@code *} matches all paths with this prefix
  */
 public record PolicyRule(

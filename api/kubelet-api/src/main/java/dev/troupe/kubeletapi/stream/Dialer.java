@@ -14,7 +14,7 @@ public interface Dialer {
 
     Future<NetSocket> connect(StreamTarget target);
 
-    /** For streaming servers of runtimes, which use plain HTTP on the same machine. */
+    /** Returns a dialer for the streaming servers of runtimes, which use plain HTTP on the same machine. */
     static Dialer plain(Vertx vertx) {
         NetClient client = vertx.createNetClient(
                 new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(RUNTIME_CONNECT_MILLIS));

@@ -18,7 +18,7 @@ public final class LogRequests {
     private LogRequests() {}
 
     /**
-     * @param container empty selects the only one
+     * @param container the name of the container, or empty to select the pod's only one
      * @throws ApiException 400 for an invalid number or time, 422 for options that exclude each other
      */
     public static LogRequest read(ResourceKey pod, String container, Query query, Instant now) {

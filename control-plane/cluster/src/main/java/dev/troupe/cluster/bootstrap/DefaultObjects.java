@@ -46,7 +46,7 @@ public final class DefaultObjects {
     /**
      * The cluster IPs of the default Services.
      *
-     * @param ranges of the default ServiceCIDR; the Services have an address of the primary one only
+     * @param ranges the ranges of the default ServiceCIDR; the Services have an address in the primary one only
      */
     public record ServiceAddresses(IpRanges ranges, String api, String dns) {}
 

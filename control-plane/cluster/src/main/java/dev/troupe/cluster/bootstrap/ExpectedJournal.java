@@ -34,7 +34,7 @@ public final class ExpectedJournal {
         this.expected = expected;
     }
 
-    /** For a machine that has got a journal before its first start. */
+    /** Notes that the machine has got a journal before its first start, and must find one. */
     public static void expectAny(Path pki) throws IOException {
         DurableFiles.createDirectories(pki);
         write(pki, ANY);
@@ -48,7 +48,11 @@ public final class ExpectedJournal {
                 .orElse(0L);
     }
 
-    /** For a command that writes to the node's disk. @throws IllegalStateException as a start would */
+    /**
+     * Checks the node's disk for a command that writes to it.
+     *
+     * @throws IllegalStateException if a start would refuse the disk
+     */
     public static void requireDisk(Config config) throws IOException {
         open(config);
     }

@@ -23,7 +23,7 @@ public enum NetworkPart {
     /** The setting with the names of the parts that are switched off. */
     public static final String SETTING = "troupe.joining.disabled";
 
-    /** Its name in settings and options, such as {@code service-proxy}. */
+    /** Returns its name in settings and options, such as {@code service-proxy}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -77,12 +77,12 @@ public final class NodeJoinHandler implements NodeJoinService {
     /**
      * The settings and dependencies of a handler.
      *
-     * @param name of this JVM's node
+     * @param name the name of this JVM's node
      * @param address at which others reach it
      * @param podSubnet its part of the pod network
      * @param control prepares the journal for a further control node, and returns its secrets; may block
-     * @param authority with its key
-     * @param apiNames in the API's certificate
+     * @param authority returns the cluster's CA with its key
+     * @param apiNames the names in the API's certificate
      */
     public record Parts(
             String name,
@@ -207,7 +207,10 @@ public final class NodeJoinHandler implements NodeJoinService {
         return settings.endpoint();
     }
 
-    /** Only nodes that encrypt send the packets for an address to whoever reports it. */
+    /**
+     * Returns why an address is reserved, or empty. Only a cluster that encrypts reserves any, because only its nodes
+     * send the packets for an address to whoever reports it.
+     */
     @Override
     public Optional<String> reservation(String address) {
         return network.current().encryption() == ClusterNetwork.Encryption.NONE

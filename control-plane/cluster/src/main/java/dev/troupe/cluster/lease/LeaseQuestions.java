@@ -44,14 +44,14 @@ public final class LeaseQuestions implements MemberReachability {
     /**
      * The nodes that ask.
      *
-     * @param workers for each, how many milliseconds longer than usual it may wait before its next request
+     * @param workers how many milliseconds longer than usual each worker may wait before its next request, by its name
      */
     record Renewals(List<String> members, Map<String, Long> workers) {}
 
     /**
      * A member's answer.
      *
-     * @param votes false from a listener, which only needs the heartbeats of the workers
+     * @param votes whether the member votes; a listener does not, and only needs the heartbeats of the workers
      * @param leftNanos how long the renewals of members still last to which it has agreed
      */
     record Agreement(boolean votes, Set<String> nodes, Map<String, Long> leftNanos) {}

@@ -44,7 +44,9 @@ public record LeaseSettings(
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(3750);
 
-    /** False if an administrator has given workers more time than the default, which probes must not shorten. */
+    /**
+     * Returns false if an administrator has given workers more time than the default, which probes must not shorten.
+     */
     public boolean hasUsualTimeout() {
         return workerTimeout.compareTo(DEFAULT_TIMEOUT) <= 0;
     }

@@ -45,7 +45,7 @@ public final class NodeLeaseVoter extends AbstractBehavior<NodeLeaseVoter.Comman
      * Requests the renewals for nodes that are no members, sent through one of the control nodes. The request also serves
      * as the heartbeat of these workers.
      *
-     * @param slowerMillis for each worker, how much longer than usual it may wait before its next request
+     * @param slowerMillis how much longer than usual each worker may wait before its next request, by its name
      */
     public record RenewWorkers(Map<String, Long> slowerMillis, long number, ActorRef<WorkersRenewed> replyTo)
             implements Command {}

@@ -22,7 +22,7 @@ public final class NodeTlsContext implements Supplier<SSLContext> {
 
     /**
      * @param identity returns the node's current certificate
-     * @param clock for the validity of others' certificates
+     * @param clock the clock by which the certificates of other nodes are checked
      */
     public NodeTlsContext(Supplier<Identity> identity, Authorities authorities, InstantSource clock) {
         this.identity = identity;

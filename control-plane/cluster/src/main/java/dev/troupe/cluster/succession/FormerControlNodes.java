@@ -74,7 +74,7 @@ public final class FormerControlNodes {
     /**
      * Create it before the agent starts: this node may have the name of a former one, and overwrites its address.
      *
-     * @param ownAddress of this machine
+     * @param ownAddress the address of this machine
      * @param tls presents this node's certificate
      */
     public FormerControlNodes(

@@ -25,7 +25,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * How a node starts its proxy.
  *
  * @param config has the whole of {@code troupe}
- * @param jar of the module {@code proxy}, with its libraries beside it
+ * @param jar the jar of the module {@code proxy}, with its libraries beside it
  * @param accessLogs a directory
  */
 public record ProxyCommand(Config config, Path jar, Path accessLogs) {

@@ -83,7 +83,7 @@ public final class ProxyTraffic implements MultiCollector {
         return last;
     }
 
-    /** For each route and Service that has had a request. */
+    /** Returns the counts of each route and Service that has had a request. */
     public Map<UsageSource, RouteCount> usage() {
         Map<UsageSource, RouteCount> counts = new HashMap<>();
         for (RouteTraffic traffic : read()) {

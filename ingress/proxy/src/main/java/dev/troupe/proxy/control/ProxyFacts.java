@@ -11,8 +11,8 @@ import java.util.Set;
  * @param gatewayAddresses where Gateways are served
  * @param podPorts the ports that are left to pods with {@code hostNetwork}
  * @param unreachable the machines whose endpoints to avoid
- * @param clusterRanges of pods, Services and nodes, to which no external name may lead
- * @param certificatePem for clients that request a name without a certificate of its own
+ * @param clusterRanges the ranges of pods, Services and nodes, to which no external name may lead
+ * @param certificatePem the certificate for clients that request a name without a certificate of its own
  * @param keyPem its key
  */
 public record ProxyFacts(

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * What the proxy serves.
  *
- * @param settled false while it reads routes or opens ports, so that the other fields are incomplete
+ * @param settled whether it has read its routes and opened its ports; until then the other fields are incomplete
  * @param ingressPorts the open ones, such as {@code http=80,https=443}
  * @param gatewayPorts the claims of the open ones, separated by commas
  * @param refused the ports that it cannot open

@@ -9,8 +9,8 @@ import java.util.List;
  * The section {@code troupe.ingress}.
  *
  * @param enabled whether this node serves Ingresses
- * @param httpPort of the node's address
- * @param httpsPort of the node's address
+ * @param httpPort the port for HTTP at the node's address
+ * @param httpsPort the port for HTTPS at the node's address
  * @param eventLoops threads that serve connections
  * @param nativeTls whether to use BoringSSL for TLS if it can be loaded
  * @param connectTimeout how long one pod may take to accept a connection

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The section {@code troupe.certificates}.
  *
  * @param server the URL of an ACME server's directory; empty for none
- * @param email of the account; empty for none
+ * @param email the contact address of the ACME account, or empty for none
  * @param caFile the only CAs to trust for that server; empty for the machine's
  * @param challengeDelay between the check that the nodes know a challenge and the request to validate it
  * @param privateDomains names in these come from the cluster's CA

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The versions in which the owners of an object's fields have written. Each entry has the field names of its own version. */
 public interface OwnerVersions {
-    /** For kinds whose fields have the same names in all versions. */
+    /** The versions of a kind whose fields have the same names in all of them. */
     OwnerVersions ALIKE = new OwnerVersions() {
         @Override
         public @Nullable Schema schema(String apiVersion) {

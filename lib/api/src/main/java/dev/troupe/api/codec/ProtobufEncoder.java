@@ -57,7 +57,7 @@ public final class ProtobufEncoder {
      * The object or list in Kubernetes' envelope.
      *
      * @param json starts with apiVersion and kind, in any order
-     * @return null if it cannot be encoded in protobuf
+     * @return the encoded bytes, or null if it cannot be encoded in protobuf
      */
     public byte @Nullable [] encode(byte[] json) {
         Parts whole = inParts(json);
@@ -68,7 +68,7 @@ public final class ProtobufEncoder {
      * For an object that is too long to be encoded at once.
      *
      * @param first a JSON object with its first fields, as for {@link #encode}
-     * @return null if it cannot be encoded in protobuf
+     * @return an encoder for its parts, or null if it cannot be encoded in protobuf
      */
     public @Nullable Parts inParts(byte[] first) {
         try (JsonParser head = Json.mapper().createParser(first)) {

@@ -158,7 +158,8 @@ public final class YamlDocuments {
     /**
      * For a file that is valid YAML but lacks what it should have: names a space in it that YAML takes for a letter.
      *
-     * @return as {@code ; line 4 has the character U+00A0 (no-break space)}, or empty
+     * @return a text to append to an error, such as {@code ; line 4 has the character U+00A0 (no-break space)}, or an
+     *     empty text
      */
     public static String hint(byte[] content) {
         return stray(TextFile.decode(content, flaw -> {}), ODD_SPACE, 1, Integer.MAX_VALUE);

@@ -49,7 +49,7 @@ public final class OpenApiDocuments {
      * One group version's document as JSON.
      *
      * @param groupVersionPath {@code api/v1}, {@code apis/apps/v1}
-     * @return null if there is none
+     * @return the document, or null if there is none
      */
     public byte @Nullable [] v3(String groupVersionPath) {
         byte[] compressed = v3Gzip(groupVersionPath);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * exists. Stored objects may lack them, so they are added to what clients see. Thread-safe.
  */
 public final class EmptyParts {
-    /** For types that have none, as custom kinds. */
+    /** The value for types that have no empty parts, such as custom kinds. */
     public static final EmptyParts NONE = new EmptyParts(List.of());
 
     private static final Map<String, EmptyParts> BY_TYPE = new ConcurrentHashMap<>();

@@ -72,7 +72,7 @@ public interface Schema {
 
     ListType listType();
 
-    /** For {@link ListType#MAP}: the fields that together identify an element. */
+    /** Returns the fields that together identify an element of a {@link ListType#MAP}. */
     List<String> listMapKeys();
 
     /** Whether a MAP or OBJECT is replaced as a whole by server-side apply. */

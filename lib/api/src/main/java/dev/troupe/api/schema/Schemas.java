@@ -38,7 +38,7 @@ public final class Schemas {
      * The type of that name.
      *
      * @param schemaName the full name, as {@code io.k8s.api.core.v1.Pod}
-     * @return null if there is no such type
+     * @return the type, or null if there is no such type
      */
     public @Nullable Schema find(String schemaName) {
         return findType(schemaName);

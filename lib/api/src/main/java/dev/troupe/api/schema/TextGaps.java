@@ -2,7 +2,7 @@ package dev.troupe.api.schema;
 
 /** The {@link EmptyParts} that the JSON text of one object lacks, and their places. With them, a copy needs no parser. */
 public final class TextGaps {
-    /** For a text that lacks nothing. */
+    /** The gaps of a text that lacks nothing. */
     public static final TextGaps NONE = new TextGaps(new int[0], new byte[0][]);
 
     private final int[] offsets;

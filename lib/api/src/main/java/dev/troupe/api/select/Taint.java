@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A taint of a node.
  *
  * @param effect {@code NoSchedule}, {@code PreferNoSchedule} or {@code NoExecute}
- * @param addedAt null if the taint has no time
+ * @param addedAt when the taint was added, or null if it has no time
  */
 public record Taint(
         String key, String value, String effect, @Nullable Instant addedAt) {

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A toleration of a pod.
  *
- * @param key empty for every key
+ * @param key the key of the taints that it tolerates, or empty for every key
  * @param exists whether it matches any value (operator {@code Exists})
- * @param effect empty for every effect
+ * @param effect the effect of the taints that it tolerates, or empty for every effect
  * @param seconds how long it tolerates a NoExecute taint; null for unlimited
  */
 public record Toleration(

@@ -17,7 +17,7 @@ public final class ContainerStatusView {
         return Json.text(tree, "name");
     }
 
-    /** Empty until the container has been created. */
+    /** Returns the id of the image, which is empty until the container has been created. */
     public String imageID() {
         return Json.text(tree, "imageID");
     }
@@ -26,22 +26,22 @@ public final class ContainerStatusView {
         return tree.path("restartCount").asInt();
     }
 
-    /** Of {@code state.waiting}. */
+    /** Returns the reason in {@code state.waiting}. */
     public String waitingReason() {
         return Json.text(tree.path("state").path("waiting"), "reason");
     }
 
-    /** Of {@code state.terminated}. */
+    /** Returns the exit code in {@code state.terminated}. */
     public int exitCode() {
         return terminated().path("exitCode").asInt();
     }
 
-    /** Of {@code state.terminated}. */
+    /** Returns the time of the end in {@code state.terminated}, or null if there is none. */
     public @Nullable Instant finishedAt() {
         return ViewFields.time(terminated().path("finishedAt"));
     }
 
-    /** Of {@code state.terminated}. */
+    /** Returns the message in {@code state.terminated}. */
     public String terminationMessage() {
         return Json.text(terminated(), "message");
     }

@@ -21,7 +21,7 @@ public final class ContainerView {
         return Json.text(tree, "name");
     }
 
-    /** Of an init container: whether it keeps running beside the containers. */
+    /** Returns whether this init container keeps running beside the containers. */
     public boolean isSidecar() {
         return PodLifecycle.isSidecar(Json.text(tree, "restartPolicy"));
     }

@@ -67,17 +67,17 @@ public final class NodeStatusView {
         return all.isEmpty() ? "" : all.getFirst();
     }
 
-    /** Of {@code daemonEndpoints.kubeletEndpoint}. */
+    /** Returns the port in {@code daemonEndpoints.kubeletEndpoint}. */
     public int kubeletPort() {
         return tree.path("daemonEndpoints").path("kubeletEndpoint").path("Port").asInt();
     }
 
-    /** Of {@code nodeInfo}. */
+    /** Returns the kubelet's version in {@code nodeInfo}. */
     public String kubeletVersion() {
         return Json.text(tree.path("nodeInfo"), "kubeletVersion");
     }
 
-    /** Of {@code nodeInfo}, such as {@code containerd://2.0.0}. */
+    /** Returns the runtime's version in {@code nodeInfo}, such as {@code containerd://2.0.0}. */
     public String containerRuntimeVersion() {
         return Json.text(tree.path("nodeInfo"), "containerRuntimeVersion");
     }

@@ -16,7 +16,9 @@ public final class PodResourceClaimView {
         return Json.text(tree, "name");
     }
 
-    /** Empty in a spec that names a template, and in a status if the pod needs no claim. */
+    /**
+     * Returns the claim's name. It is empty in a spec that names a template, and in a status if the pod needs no claim.
+     */
     public String resourceClaimName() {
         return Json.text(tree, "resourceClaimName");
     }

@@ -24,7 +24,7 @@ public final class ResourceListView {
         return tree.has(resource);
     }
 
-    /** Null if the quantity is absent or invalid. */
+    /** Returns the quantity of a resource, or null if it is absent or invalid. */
     public @Nullable Quantity get(String resource) {
         return Quantity.parseOrNull(Json.text(tree, resource));
     }

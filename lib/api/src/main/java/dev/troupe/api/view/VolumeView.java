@@ -20,12 +20,12 @@ public final class VolumeView {
         return Json.text(tree, "name");
     }
 
-    /** Of {@code persistentVolumeClaim}; null for volumes of other types. */
+    /** Returns the name of the claim in {@code persistentVolumeClaim}, or null for volumes of other types. */
     public @Nullable String claimName() {
         return tree.has("persistentVolumeClaim") ? Json.text(tree.path("persistentVolumeClaim"), "claimName") : null;
     }
 
-    /** Of {@code configMap}, or of the sources of {@code projected}. */
+    /** Returns the names of the ConfigMaps in {@code configMap} and in the sources of {@code projected}. */
     public List<String> configMapNames() {
         List<String> names = new ArrayList<>();
         names.add(Json.text(tree.path("configMap"), "name"));
@@ -45,7 +45,7 @@ public final class VolumeView {
         return tree.has("ephemeral");
     }
 
-    /** Of {@code ephemeral}. */
+    /** Returns a copy of the claim's template in {@code ephemeral}. */
     public ObjectNode copyVolumeClaimTemplate() {
         return ViewFields.copyObject(tree.path("ephemeral").path("volumeClaimTemplate"));
     }

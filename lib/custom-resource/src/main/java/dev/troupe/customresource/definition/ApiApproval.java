@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether the API of a definition in one of Kubernetes' own groups was reviewed, as an annotation says.
  *
- * @param reason of the condition {@code KubernetesAPIApprovalPolicyConformant}
+ * @param reason the reason in the condition {@code KubernetesAPIApprovalPolicyConformant}
  */
 public record ApiApproval(boolean isApproved, String reason, String message) {
     public static final String ANNOTATION = "api-approved.kubernetes.io";
@@ -16,7 +16,7 @@ public record ApiApproval(boolean isApproved, String reason, String message) {
     private static final String MISSING = "protected groups must have approval annotation \"" + ANNOTATION + '"';
     private static final String PROPOSAL = ", see https://github.com/kubernetes/enhancements/pull/1111";
 
-    /** Null for a definition in another group, which needs no approval. */
+    /** Returns the approval of a definition, or null if it is in another group and so needs none. */
     public static @Nullable ApiApproval of(JsonNode definition) {
         String group = "." + Json.text(definition.path("spec"), "group");
         if (!group.endsWith(".k8s.io") && !group.endsWith(".kubernetes.io")) {

@@ -85,7 +85,7 @@ public final class MemoryFeed implements ChangeFeed {
     /**
      * Stores a change, and returns its revision.
      *
-     * @param object null to remove it
+     * @param object the new state of the object, or null to remove it
      */
     public synchronized long commit(ResourceKey key, @Nullable StoredObject object) {
         apply(head + 1, key, object == null ? null : object.at(head + 1));

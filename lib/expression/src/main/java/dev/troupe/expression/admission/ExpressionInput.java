@@ -19,8 +19,8 @@ public final class ExpressionInput implements CelVariableResolver {
 
     /**
      * @param request an {@code AdmissionRequest} without its objects
-     * @param object null for deletions
-     * @param oldObject null for new objects
+     * @param object the object after the request, or null for a deletion
+     * @param oldObject the object before the request, or null for a new object
      * @param namespace the Namespace of the object; null if it has none
      */
     public ExpressionInput(

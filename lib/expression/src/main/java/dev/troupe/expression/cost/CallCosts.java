@@ -50,7 +50,7 @@ public final class CallCosts {
      * The cost of a call.
      *
      * @param target what a member function is called on; null for others
-     * @return null if the function is not one of Kubernetes
+     * @return the cost, or null if the function is not one of those that Kubernetes adds
      */
     public static @Nullable Call of(String function, @Nullable Argument target, List<Argument> arguments) {
         Argument first = arguments.isEmpty() ? null : arguments.getFirst();

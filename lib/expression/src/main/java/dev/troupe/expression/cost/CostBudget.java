@@ -18,17 +18,19 @@ public final class CostBudget {
         this.left = left;
     }
 
-    /** For the rules of an object, or of a policy. */
+    /** Returns a new budget for the rules of an object or of a policy. */
     public static CostBudget ofRules() {
         return new CostBudget(ALL);
     }
 
-    /** For the match conditions of a webhook or policy. */
+    /** Returns a new budget for the match conditions of a webhook or policy. */
     public static CostBudget ofMatchConditions() {
         return new CostBudget(MATCH_CONDITIONS);
     }
 
-    /** For the selectors of a pod's claims, in one attempt to schedule it. Other pods wait meanwhile. */
+    /**
+     * Returns a new budget for the selectors of a pod's claims in one attempt to schedule it, while other pods wait.
+     */
     public static CostBudget ofDeviceSelectors() {
         return new CostBudget(2 * ONE_EXPRESSION);
     }

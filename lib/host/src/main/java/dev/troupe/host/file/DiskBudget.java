@@ -81,7 +81,7 @@ public final class DiskBudget {
         return existing(folder).getUsableSpace() - reserveBytes();
     }
 
-    /** As {@link #spareBytes}, with what would give way for a copy. */
+    /** Returns the {@link #spareBytes} plus the bytes that can be reclaimed to make room for a copy. */
     public long obtainableBytes() throws IOException {
         long bytes = spareBytes();
         for (Expendable kind : ReclaimOrder.steps(Need.COPY)) {
@@ -106,7 +106,9 @@ public final class DiskBudget {
         }
     }
 
-    /** As {@link #requireRoom} for no bytes, but nothing gives way, so it returns at once. */
+    /**
+     * Throws if the disk's reserve is not free. Unlike {@link #requireRoom}, it reclaims nothing and returns at once.
+     */
     public void requireReserve() throws IOException {
         if (!hasRoom(0)) {
             throw tooFull(reserveBytes(), 0);

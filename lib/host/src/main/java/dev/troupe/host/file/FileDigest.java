@@ -14,7 +14,7 @@ import java.util.HexFormat;
 public final class FileDigest {
     private FileDigest() {}
 
-    /** In hexadecimal, as {@code sha256sum} prints it. */
+    /** Returns the SHA-256 digest of a file in hexadecimal, as {@code sha256sum} prints it. */
     public static String sha256(Path file) throws IOException {
         try (InputStream content = Files.newInputStream(file)) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");

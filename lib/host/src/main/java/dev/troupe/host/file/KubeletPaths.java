@@ -22,7 +22,7 @@ public record KubeletPaths(Path folder, Path link) {
         return KUBELET.resolve(relative).toString();
     }
 
-    /** The same socket by a shorter path. */
+    /** Returns a shorter path to a socket in the kubelet's folder. Other paths stay as they are. */
     public Path shortened(Path socket) {
         return socket.startsWith(folder) ? link.resolve(folder.relativize(socket)) : socket;
     }

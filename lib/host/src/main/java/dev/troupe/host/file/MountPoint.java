@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A mount as the kernel lists it.
  *
- * @param type of its file system, as {@code ext4} or {@code nfs4}
+ * @param type the type of its file system, such as {@code ext4} or {@code nfs4}
  * @param source what is mounted, as {@code server:/path}
  */
 public record MountPoint(Path path, String type, String source) {

@@ -54,8 +54,8 @@ public final class RotatingFile implements LineFile {
     /**
      * Opens or creates the file, and the folders above it.
      *
-     * @param access of new files, within the umask. {@code PRIVATE} also applies to a file that exists
-     * @param maxBytes 0 for no limit
+     * @param access the permissions of new files, within the umask. {@code PRIVATE} also applies to a file that exists
+     * @param maxBytes the size at which the file is rotated, or 0 for no limit
      */
     public static RotatingFile open(Path path, Access access, long maxBytes, Backups backups) throws IOException {
         Path folder = path.getParent();

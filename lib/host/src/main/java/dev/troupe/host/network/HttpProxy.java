@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * A proxy for calls that leave the cluster.
  *
- * @param user empty if the proxy needs no password
+ * @param user the user name for the proxy, or empty if the proxy needs no password
  */
 public record HttpProxy(String host, int port, String user, String password) {
     private static final int HTTP = 80;
@@ -51,7 +51,7 @@ public record HttpProxy(String host, int port, String user, String password) {
                 : Optional.of("Basic " + Base64.getEncoder().encodeToString(login));
     }
 
-    /** Without the password. */
+    /** Returns the host and the port, without the user and the password. */
     @Override
     public String toString() {
         return (host.contains(":") ? '[' + host + ']' : host) + ':' + port;

@@ -42,7 +42,7 @@ public final class LocalSockets {
      * Whether the other end of a connection has been closed. The connection itself shows that only after all of its data. The
      * call does not block.
      *
-     * @return false also if this network namespace has no such socket
+     * @return true if it has been closed; false if it is open, or if this network namespace has no such socket
      * @throws IOException if the kernel does not answer such questions
      */
     public static boolean hasClosed(InetSocketAddress otherEnd, InetSocketAddress thisEnd) throws IOException {

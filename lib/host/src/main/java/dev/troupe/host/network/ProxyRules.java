@@ -100,7 +100,10 @@ public final class ProxyRules extends ProxySelector {
                 : proxyFor(tls, url.getHost(), url.getPort() < 0 ? usual : url.getPort());
     }
 
-    /** As the other method. Names are compared as they are written, and never resolved. */
+    /**
+     * Returns the proxy for a host, or empty for a direct connection. Names are compared as written, and never
+     * resolved.
+     */
     public Optional<HttpProxy> proxyFor(boolean tls, String host, int port) {
         return (tls ? https : http)
                 .filter(proxy -> !isDirect(

@@ -89,7 +89,7 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** Also ends the open connections. What is being held never arrives. */
+    /** Stops listening and ends the open connections. Data that is being held never arrives. */
     @Override
     public void close() throws IOException {
         server.close();

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param text what chaos did, as in "cut the power of node-2", or a whole sentence about a check
  * @param subjects what it has hit; empty if that is no object, such as the database
  * @param start when it really began, which can be long before the API takes the write
- * @param end empty while it lasts
+ * @param end when it ended, or empty while it lasts
  */
 public record ChaosSpan(
         String run,
@@ -37,8 +37,8 @@ public record ChaosSpan(
      * An object that a span is about.
      *
      * @param kind Node, Pod, Deployment, StatefulSet, DaemonSet or Namespace
-     * @param namespace empty for a Node or a Namespace
-     * @param uid empty if it is not known
+     * @param namespace the object's namespace, or empty for a Node or a Namespace
+     * @param uid the object's uid, or empty if it is not known
      */
     public record Subject(String kind, String namespace, String name, String uid) {}
 
@@ -49,12 +49,12 @@ public record ChaosSpan(
         subjects = List.copyOf(subjects);
     }
 
-    /** The same span with its end. */
+    /** Returns the same span with this end. */
     public ChaosSpan endedAt(Instant time) {
         return new ChaosSpan(run, number, kind, action, text, subjects, start, Optional.of(time));
     }
 
-    /** As in "chaos cut the power of node-2". */
+    /** Returns a sentence about the span, such as "chaos cut the power of node-2". */
     public String sentence() {
         return kind == Kind.FAULT ? "chaos " + text : text;
     }

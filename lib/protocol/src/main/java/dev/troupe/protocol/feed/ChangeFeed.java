@@ -50,7 +50,8 @@ public interface ChangeFeed {
     /**
      * Subscribes to changes after {@code fromRevision}. Rows between it and the head are delivered first.
      *
-     * @param fromRevision 0 first delivers all existing objects as ADDED, then {@link Subscriber#synced}, then changes
+     * @param fromRevision the last revision that the subscriber knows. With 0, it first gets all existing objects as
+     *     ADDED, then {@link Subscriber#synced}, and then the changes
      * @throws dev.troupe.api.ApiException 410 Expired if the window does not contain this revision any more
      */
     Subscription subscribe(FeedFilter filter, long fromRevision, Subscriber subscriber);

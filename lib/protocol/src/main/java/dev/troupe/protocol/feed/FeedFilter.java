@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param resource the group resource
  * @param namespace the namespace, or null for all
  * @param name the name, or null for all
- * @param nodeName only objects with this {@code spec.nodeName}; null for all
- * @param controller only objects that the owner with this uid controls, or nobody; null for all
+ * @param nodeName the {@code spec.nodeName} that objects must have, or null for all
+ * @param controller the uid of an owner, to select the objects that it or nobody controls; null for all
  * @param matches label and field selectors, cheap and free of side effects
  */
 public record FeedFilter(

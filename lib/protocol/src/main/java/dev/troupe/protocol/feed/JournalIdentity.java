@@ -18,13 +18,13 @@ public record JournalIdentity(String id, long era) {
 
     private static final Pattern TEXT = Pattern.compile("([\\w-]+)\\.(\\d{1,9})");
 
-    /** Empty for a journal that has no cluster yet. */
+    /** Returns the identity of the feed's journal, or empty if the journal has no cluster yet. */
     public static Optional<JournalIdentity> of(ChangeFeed feed) {
         return feed.find(KEY)
                 .map(namespace -> new JournalIdentity(namespace.header().uid(), feed.head() / Era.SIZE));
     }
 
-    /** Empty unless {@link #text} has given it. */
+    /** Parses what {@link #text} has written, and returns empty for any other text. */
     public static Optional<JournalIdentity> parse(String text) {
         Matcher parts = TEXT.matcher(text.strip());
         return parts.matches()
@@ -32,7 +32,7 @@ public record JournalIdentity(String id, long era) {
                 : Optional.empty();
     }
 
-    /** For files and URLs. */
+    /** Returns the identity as a text for files and URLs. */
     public String text() {
         return id + '.' + era;
     }

@@ -21,7 +21,7 @@ public final class KeyOrder {
     /**
      * The list with some objects added, replaced or removed. Compares few keys, however long the list is.
      *
-     * @param changes empty for a key that must have no object
+     * @param changes the new object for each key, or empty for a key that must have no object
      */
     public static List<StoredObject> with(
             List<StoredObject> objects, SortedMap<ResourceKey, Optional<StoredObject>> changes) {

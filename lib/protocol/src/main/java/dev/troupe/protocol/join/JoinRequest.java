@@ -15,7 +15,8 @@ import java.util.List;
  * @param addresses the IP addresses for connections from other nodes, the primary first
  * @param certificateRequest PKCS#10 in PEM; the private key stays on the machine
  * @param certificate PEM; the one that a node whose address changes has for the request's key. Empty for a new machine
- * @param followsNetwork false only from the first two releases of 0.1.0, which are refused
+ * @param followsNetwork whether the machine follows the cluster's network settings. Only the first two releases of
+ *     0.1.0 do not, and they are refused
  */
 public record JoinRequest(
         String name,

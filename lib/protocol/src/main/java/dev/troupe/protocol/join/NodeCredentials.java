@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param number the node's index in the pod network, from 1; permanent for each name
  * @param podSubnet the addresses of its pods, a part of the first range in {@code network.podCidr}
  * @param network the settings that all nodes share
- * @param control only for control nodes, else null
+ * @param control the secrets that only a control node gets, or null for a worker
  */
 public record NodeCredentials(
         String certificate,
@@ -38,7 +38,7 @@ public record NodeCredentials(
      * @param announced whether {@code endpoint} is an address in the nodes' network that one control node at a time
      *     announces
      * @param certificateNames further names and addresses in the API's certificate
-     * @param nodePrefixV6 as {@code nodePrefix}, for IPv6; 0 for the usual one
+     * @param nodePrefixV6 the same length as {@code nodePrefix} for the IPv6 subnet, or 0 for the default
      * @param encryption see {@link ClusterNetwork.Encryption}; empty for none
      */
     public record Network(
@@ -110,7 +110,7 @@ public record NodeCredentials(
             disabled = List.copyOf(Objects.requireNonNullElse(disabled, List.of()));
         }
 
-        /** With all parts. */
+        /** Creates an overlay in which no part is disabled. */
         public Overlay(int vni, int udpPort) {
             this(vni, udpPort, List.of());
         }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * not known yet, so the journal sets it here later. Unlike the entry, the state does not keep the event in memory.
  */
 public final class ObjectState {
-    /** Before the first entry, and after a deletion. */
+    /** The state before the first entry, and after a deletion. */
     public static final ObjectState ABSENT = new ObjectState(null);
 
     private volatile @Nullable StoredObject object;
@@ -22,7 +22,7 @@ public final class ObjectState {
         return new ObjectState(object);
     }
 
-    /** Null if it does not exist. */
+    /** Returns the object, or null if it does not exist. */
     public @Nullable StoredObject object() {
         return object;
     }

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /** Counts the requests of a proxy by pod, for guarded rollouts. Safe for use by many threads. */
 public final class RecentRequests {
-    /** On a node's port, without the leading slash. It takes the parameter {@code namespace}. */
+    /** The path on a node's port, without the leading slash. It takes the parameter {@code namespace}. */
     public static final String PATH = "troupe/requests";
 
     /** Like the registry of metrics, it belongs to the process. */

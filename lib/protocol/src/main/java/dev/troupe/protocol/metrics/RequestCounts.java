@@ -19,12 +19,12 @@ public record RequestCounts(List<Long> requests, List<Long> errors) {
         return sum(requests, from, to);
     }
 
-    /** As {@link #requests(int, int)}. */
+    /** Returns the number of errors in the same periods as {@link #requests(int, int)}. */
     public long errors(int from, int to) {
         return sum(errors, from, to);
     }
 
-    /** Without the periods that have begun more than this time ago. */
+    /** Returns the counts without the periods that began more than this time ago. */
     public RequestCounts within(Duration time) {
         long periods = time.dividedBy(PERIOD);
         return new RequestCounts(

@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 /**
  * The addresses of all pods in one family, and each node's part of them. The node with the number 1 has the first.
  *
- * @param network with a prefix from 8 to {@code nodePrefix}
+ * @param network the range of all pods, with a prefix length from 8 to {@code nodePrefix}
  * @param nodePrefix the prefix length of each node's part, from 16 to 28, or for IPv6 from 48 to 124;
  *     kube-controller-manager's node CIDR mask size
  */
@@ -16,7 +16,7 @@ public record ClusterCidr(IpNetwork network, int nodePrefix) {
     /** The default for each node's part. */
     public static final int USUAL_NODE_PREFIX = 24;
 
-    /** The same for IPv6. */
+    /** The default prefix length of a node's IPv6 subnet. */
     public static final int USUAL_NODE_PREFIX_V6 = 64;
 
     private static final int SHORTEST_PREFIX = 8;

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 /** Waits until Services send no new connections to a terminating pod. */
 @FunctionalInterface
 public interface EndpointDrain {
-    /** For nodes without Services. */
+    /** The drain for nodes without Services, which completes at once. */
     EndpointDrain NONE = uid -> CompletableFuture.completedFuture(null);
 
     /**

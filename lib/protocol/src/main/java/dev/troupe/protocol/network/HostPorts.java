@@ -29,7 +29,7 @@ public interface HostPorts {
             ports = List.copyOf(ports);
         }
 
-        /** For a pod with one address. */
+        /** Creates the forwarding for a pod with one address. */
         public Forwarding(String owner, String address, List<HostPort> ports) {
             this(owner, List.of(IpAddress.parse(address)), ports);
         }

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * <p>The response has a JSON object in each line. One with {@code progress}, the bytes so far, comes each second. The last has {@code error},
  * or {@code bytes}: so many bytes of the dump follow it.
  *
- * @param container empty selects the only one
+ * @param container the name of the container, or empty to select the pod's only one
  * @param duration how long a flight recording runs; zero for the other kinds
  */
 public record DumpRequest(ResourceKey pod, String container, Kind kind, Duration duration) {

@@ -21,7 +21,7 @@ public final class KubernetesChecks {
 
     private KubernetesChecks() {}
 
-    /** In the order of a report. */
+    /** Returns Troupe's check for each name of a check of Kubernetes, in the order of a report. */
     public static Map<String, String> names(boolean readiness) {
         Map<String, String> names = new LinkedHashMap<>();
         names.put("log", "ping");

@@ -35,7 +35,7 @@ public record LogSearch(
     /**
      * Some pods of a namespace.
      *
-     * @param namespaceUid empty to include earlier namespaces of this name
+     * @param namespaceUid the uid of the namespace, or empty to include earlier namespaces of this name
      * @param object {@code RESOURCE/NAME} of a pod or a workload, as in {@code deployments.apps/web}; empty for all
      * @param podUid the uid of one pod, or empty for all
      */

@@ -13,7 +13,7 @@ import java.util.Objects;
  *     no longer hears
  */
 public record NodeFault(Kind kind, long millis, List<String> targets) {
-    /** On a node's port: POST takes a fault, and GET gives a {@link NodeChaosState}. */
+    /** The path on a node's port at which POST takes a fault, and GET returns a {@link NodeChaosState}. */
     public static final String PATH = "/troupe/chaos";
 
     /** Between the response and the damage, which would keep the response from arriving. */

@@ -19,7 +19,7 @@ public enum PackageFormat {
         return suffix;
     }
 
-    /** With its article, for messages. */
+    /** Returns the name of the format with its article, for messages. */
     public String description() {
         return description;
     }

@@ -8,7 +8,7 @@ public interface SimulatedWorkers {
     /** The API takes a POST without a body at this path, followed by {@code NAME/ACTION}. */
     String PATH = "/troupe/simulated-workers/";
 
-    /** For a control node that has none. */
+    /** The value for a control node without simulated workers, which refuses every action. */
     SimulatedWorkers NONE = (_, _) -> {
         throw ApiException.noSuchPath();
     };

@@ -21,7 +21,7 @@ public enum WorkerAction {
     /** Ends a partition. */
     HEAL;
 
-    /** Its name in a path. */
+    /** Returns the name of the action in a path. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -32,7 +32,10 @@ public record PodWorkload(String kind, String name) {
         return owners;
     }
 
-    /** Empty if the name of the pod's controller is not one that a Deployment or CronJob would give. */
+    /**
+     * Returns the pod's workload, or empty if the name of its controller is not one that a Deployment or CronJob would
+     * give.
+     */
     public static Optional<PodWorkload> of(ObjectHeader pod) {
         String hash = '-' + pod.labels().getOrDefault("pod-template-hash", "");
         return pod.controller().flatMap(owner -> {

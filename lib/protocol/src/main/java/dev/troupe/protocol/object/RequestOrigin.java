@@ -22,7 +22,7 @@ public record RequestOrigin(
         this(requestId, traceparent, null);
     }
 
-    /** Null if there is nothing to tell. */
+    /** Returns the origin with these values, or null if both are null. */
     public static @Nullable RequestOrigin of(@Nullable String requestId, @Nullable String traceparent) {
         return requestId == null && traceparent == null ? null : new RequestOrigin(requestId, traceparent);
     }

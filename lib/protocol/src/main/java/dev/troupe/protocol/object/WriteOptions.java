@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param alias the API group of the request if the kind is stored in another one, as with Events; else null
  * @param version the version of a custom kind that the request names, and that its trees have; null for built-in kinds, and
  *     for Troupe's own parts, which use the storage version
- * @param decided null unless the write brings a result that its entity only has to store
+ * @param decided marks a write that brings a finished result, which its entity only has to store; null for other writes
  */
 public record WriteOptions(
         UserInfo caller,

@@ -77,7 +77,8 @@ public sealed interface WriteRequest {
     /**
      * Replaces an object.
      *
-     * @param subresource empty for the object itself; {@code status}, {@code scale}, {@code binding}, …
+     * @param subresource the subresource, such as {@code status}, {@code scale} or {@code binding}; empty for the
+     *     object itself
      */
     record Update(ResourceKey key, String subresource, ObjectNode object, WriteOptions options)
             implements WriteRequest {}

@@ -11,7 +11,7 @@ public final class ContainerChoice {
     private ContainerChoice() {}
 
     /**
-     * @param name empty selects the only one
+     * @param name the name of the container, or empty to select the pod's only one
      * @throws ApiException 400 if there is none of that name, or several and no name
      */
     public static String of(Pod pod, String name) {

@@ -11,12 +11,12 @@ public final class PodResourceClaims {
     /** Keeps an allocated claim. The scheduler adds it, and the claim controller removes it. */
     public static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
-    /** Of a claim made from a template: the name of its entry in the pod's spec. */
+    /** The annotation that gives a claim made from a template the name of its entry in the pod's spec. */
     public static final String ENTRY_ANNOTATION = "resource.kubernetes.io/pod-claim-name";
 
     private PodResourceClaims() {}
 
-    /** False only for pods without claims. It does not parse the pod. */
+    /** Returns whether the pod may have claims, without parsing it. A pod with claims never gets false. */
     public static boolean mayExist(StoredObject pod) {
         return pod.mentions("\"resourceClaims\":[") || pod.mentions("\"extendedResourceClaimStatus\":{");
     }

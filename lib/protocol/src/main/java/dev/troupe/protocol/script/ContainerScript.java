@@ -8,7 +8,7 @@ import java.util.Optional;
  * What a simulated container does. Times count from its start, or from the moment at which it got this script.
  *
  * @param log the lines that it prints
- * @param ending empty if it ends as it would without a script
+ * @param ending when and how it ends, or empty if it ends as it would without a script
  * @param unready how long its readiness probe fails
  */
 public record ContainerScript(List<String> log, Optional<Ending> ending, Duration unready, boolean pullFails) {

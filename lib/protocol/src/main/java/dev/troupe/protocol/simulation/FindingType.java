@@ -51,7 +51,7 @@ public enum FindingType {
         return problem;
     }
 
-    /** Its name in reports and options: {@code no-node}. */
+    /** Returns its name in reports and options, such as {@code no-node}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

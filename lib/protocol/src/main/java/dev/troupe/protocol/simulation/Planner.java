@@ -14,7 +14,7 @@ public interface Planner {
     /** The size of the largest request. */
     int MAX_REQUEST_BYTES = 8 * 1024 * 1024;
 
-    /** For an API server without controllers. */
+    /** The planner of an API server without controllers, which refuses every request. */
     Planner NONE = (_, _) -> CompletableFuture.failedFuture(ApiException.noSuchPath());
 
     /**

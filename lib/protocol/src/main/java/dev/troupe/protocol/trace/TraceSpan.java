@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A step of a traced request. Thread-safe. */
 public interface TraceSpan {
-    /** For everything that is not traced. */
+    /** The span of everything that is not traced. */
     TraceSpan NONE = new TraceSpan() {
         @Override
         public @Nullable String traceparent() {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param guards decide who may reach the Ingress and are not obeyed, so it is closed
  * @param ignored the others that are not obeyed, except guards that are switched off
- * @param obeyed those of ingress-nginx that Troupe understands
+ * @param obeyed the annotations of ingress-nginx that Troupe understands
  * @param nginx what these ask for
  */
 public record IngressAnnotations(List<String> guards, List<String> ignored, List<String> obeyed, NginxIngress nginx) {

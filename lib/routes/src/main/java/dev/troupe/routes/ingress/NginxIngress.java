@@ -222,7 +222,7 @@ public final class NginxIngress {
         return invalidPaths;
     }
 
-    /** Null unless this Ingress takes some requests of another one. */
+    /** Returns which requests this Ingress takes from another one, or null if it is no canary. */
     public Canary.@Nullable Condition canary() {
         return canary;
     }

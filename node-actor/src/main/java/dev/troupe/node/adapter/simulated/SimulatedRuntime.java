@@ -54,7 +54,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
     private final Behaviour behaviour;
     private final Timer timer;
 
-    /** Without delays, with the system clock. */
+    /** Creates a runtime without delays that uses the system clock. */
     public SimulatedRuntime() {
         this(PODS);
     }

@@ -16,7 +16,7 @@ public final class CgroupControllers {
 
     private CgroupControllers() {}
 
-    /** Those that a host lacks, with the remedy; empty if it has all. */
+    /** Returns a message with the required controllers that a host lacks and the remedy, or empty if it has all. */
     public static Optional<String> lack(Predicate<String> available) {
         List<String> missing = NEEDED.stream().filter(available.negate()).toList();
         return missing.isEmpty()

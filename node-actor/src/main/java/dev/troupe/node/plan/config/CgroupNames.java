@@ -45,7 +45,7 @@ public final class CgroupNames {
     /**
      * The group that the runtime gives a container.
      *
-     * @param containerId as in a pod's status: {@code cri-o://3f9a…}
+     * @param containerId the id as in a pod's status, such as {@code cri-o://3f9a…}
      */
     public static String container(String pod, String containerId) {
         String id = containerId.substring(containerId.lastIndexOf('/') + 1);

@@ -23,13 +23,13 @@ public final class Labels {
     /** A container with only its name, ports and preStop hook, as JSON. This and the next two serve a shutdown without agent. */
     public static final String PRE_STOP = "dev.troupe.preStop";
 
-    /** On the containers of critical pods. */
+    /** The label of the containers of critical pods. */
     public static final String CRITICAL = "dev.troupe.critical";
 
     /** A sidecar's position among the init containers. */
     public static final String SIDECAR = "dev.troupe.sidecar";
 
-    /** On an init container that must end before the next container starts. */
+    /** The label of an init container that must end before the next container starts. */
     public static final String INIT = "dev.troupe.init";
 
     /** How often all containers of the pod had been restarted before this one started; missing for never. */

@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * @param formerVoters the voters from before a change that is under way; empty if none is
  */
 public record Roles(Set<String> voters, Set<String> listeners, Set<String> formerVoters) {
-    /** Those of a member whose log does not name any yet. */
+    /** The roles of a member whose log does not name any yet. */
     public static final Roles UNKNOWN = new Roles(Set.of(), Set.of(), Set.of());
 
     /** Whether these members can decide. During a change they must be a majority before and after it. */

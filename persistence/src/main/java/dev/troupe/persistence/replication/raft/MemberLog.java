@@ -53,7 +53,7 @@ public interface MemberLog extends AutoCloseable {
     /**
      * Changes the roles, unless they are not {@code before} any more. Fails unless this member leads.
      *
-     * @param addresses of all members, by their ids
+     * @param addresses the addresses of all members, by their ids
      */
     CompletableFuture<Void> assign(Roles before, Roles after, Map<String, String> addresses);
 

@@ -10,7 +10,7 @@ public interface StoredLog {
     /**
      * An entry of the log.
      *
-     * @param command empty for Raft's own entries
+     * @param command the encoded command, or no bytes for Raft's own entries
      */
     record Stored(long term, long index, byte[] command) {}
 
@@ -36,7 +36,7 @@ public interface StoredLog {
      * Fits the log to a copy of another member's database, as Raft does for a snapshot: unless the log contains the copy's
      * position, its entries are either in the copy or were never committed. The term and the vote stay.
      *
-     * @param roles of that member
+     * @param roles the last committed roles of that member, in Ratis' format
      */
     void continueAfter(LogPosition copy, byte[] roles) throws IOException;
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record LogPosition(long term, long index, GroupState state) {
     static final String INSERT = "INSERT INTO troupe_log_position (log_index, term, state) VALUES (?, ?, ?)";
 
-    /** Empty if the journal in this database is not replicated. */
+    /** Reads the position, or returns empty if the journal in this database is not replicated. */
     public static Optional<LogPosition> read(Connection connection) throws SQLException {
         return Sql.first(
                 connection,

@@ -11,7 +11,7 @@ public interface MemberStore extends AutoCloseable {
     /** The SQLSTATE of a row that does not follow its name's highest one. */
     String UNIQUE_VIOLATION = "23505";
 
-    /** Empty if the journal is not replicated. */
+    /** Returns the database's position in the log, or empty if the journal is not replicated. */
     Optional<LogPosition> position() throws SQLException;
 
     /** The revision of the newest row. */

@@ -13,7 +13,7 @@ public record ClaimPlacement(List<Entry> claims, @Nullable ObjectNode extendedSt
     /**
      * A claim to reserve for the pod.
      *
-     * @param allocation null if it has one already
+     * @param allocation the allocation to write into the claim, or null if the claim has one already
      */
     public record Entry(DeviceClaim claim, @Nullable ObjectNode allocation) {
         /** Whether the claim must be created first. */

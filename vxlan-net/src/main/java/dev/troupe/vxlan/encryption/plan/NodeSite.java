@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Where a node is, for a cluster in several networks. Nodes of one site reach each other at their own addresses.
  *
- * @param name empty for the main site, whose nodes can be reached from all sites
+ * @param name the name of the site, or empty for the main site, whose nodes can be reached from all sites
  * @param externalEndpoint the IP address and UDP port at which other sites reach the node's tunnel. Empty for its own
  *     address in the main site, and in other sites for a node behind NAT
  */

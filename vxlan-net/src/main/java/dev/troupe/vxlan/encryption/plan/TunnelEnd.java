@@ -55,8 +55,8 @@ public record TunnelEnd(
      *
      * @param bridge the device that connects this node's pods
      * @param overlay the VXLAN device
-     * @param subnet of this node's pods, in the primary family
-     * @param ranges of pods and of cluster IPs
+     * @param subnet the subnet of this node's pods, in the primary family
+     * @param ranges the ranges of pods and of cluster IPs
      * @param mtuBytes the largest packet of a pod
      */
     public record Pods(
@@ -93,7 +93,7 @@ public record TunnelEnd(
         return network.equals("troupe") ? DEVICE : DEVICE + HexFormat.of().toHexDigits(network.hashCode(), 6);
     }
 
-    /** With the address of a further family that this node's own Node has, as its peers see it. */
+    /** Returns this end with the address of a further family, if this node's own Node shows one to its peers. */
     public TunnelEnd among(List<Member> members) {
         List<IpAddress> all = new ArrayList<>(addresses);
         members.stream()

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * What the guard must remember across failovers about one workload or namespace. It is stored as JSON (ADR 112),
  * which the previous release must be able to read (ADR 112).
  *
- * @param author of the annotation that asks for the guard
- * @param pauseAuthor of the annotation that asks to pause syncs
+ * @param author who set the annotation that asks for the guard
+ * @param pauseAuthor who set the annotation that asks to pause syncs
  * @param running the digests of the ConfigMaps and Secrets with which the pods were last restarted
  * @param images what the pods run, by the hashes of their templates; see {@link ImagePins#remember}
- * @param guarding null without a guard, and for a namespace
+ * @param guarding the state of the guard, or null for a workload without a guard and for a namespace
  */
 public record GuardNotes(
         String uid,
@@ -37,7 +37,7 @@ public record GuardNotes(
     /**
      * Who gave an annotation of the object its value.
      *
-     * @param user null if the history does not tell
+     * @param user the user who set the value, or null if the history does not show it
      */
     public record Author(String value, @Nullable UserInfo user) {}
 
@@ -82,7 +82,7 @@ public record GuardNotes(
      *
      * @param change what an undo takes back
      * @param seen the same with later edits of ConfigMaps and Secrets, which an undo keeps
-     * @param since in milliseconds of the epoch
+     * @param since when the watch of the change began, in milliseconds of the epoch
      * @param edited when the first of the later edits came, likewise
      * @param wasUnhealthy the old pods were in trouble when it began
      * @param healthy it has been rolled out for some seconds, and nothing speaks against it so far
@@ -108,7 +108,7 @@ public record GuardNotes(
     /**
      * An undo that is decided and not complete.
      *
-     * @param revision of the state that was judged
+     * @param revision the revision of the state that was judged
      * @param pods the uids of failing pods by name
      */
     public record UndoDecision(long revision, String evidence, Map<String, String> pods) {}
@@ -116,7 +116,7 @@ public record GuardNotes(
     /**
      * What the condition {@code Guarded} shows.
      *
-     * @param at in milliseconds of the epoch
+     * @param at the time of the report, in milliseconds of the epoch
      */
     public record Report(GuardPhase phase, String message, long at) {}
 

@@ -72,7 +72,7 @@ public final class AuthenticationFile implements Tokens, AutoCloseable {
         this(file, ownIssuer, clock, KeyTimeouts.USUAL);
     }
 
-    /** The same with other time limits. */
+    /** Reads the file, and uses these time limits for the issuers' keys. */
     public AuthenticationFile(Path file, String ownIssuer, InstantSource clock, KeyTimeouts timeouts) {
         this.file = file;
         this.ownIssuer = ownIssuer;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The port of the nodes behind each port of each Gateway.
  *
- * @param numbers by the Gateway's uid, its port and its protocol
+ * @param numbers the nodes' ports, by the Gateway's uid, its port and its protocol
  */
 public record ProxyPorts(Map<String, Integer> numbers) {
     /** Quotas do not count Gateways, and one namespace must not take the ports of all. */
@@ -39,7 +39,7 @@ public record ProxyPorts(Map<String, Integer> numbers) {
         return gateway.object().header().uid() + '.' + listener.port() + (listener.secure() ? ".https" : ".http");
     }
 
-    /** Those of a Gateway's HTTP listeners, from the ConfigMap. */
+    /** Returns the nodes' ports for a Gateway's HTTP listeners, as the ConfigMap lists them. */
     public static Stream<Integer> httpPorts(StoredObject map, StoredObject gateway) {
         String prefix = gateway.header().uid() + '.';
         return map.view()
@@ -61,7 +61,10 @@ public record ProxyPorts(Map<String, Integer> numbers) {
                 + Integer.toHexString(key(gateway, listener).hashCode());
     }
 
-    /** Those that the plan needs. Each keeps its number. New ones are scattered, and take none that has just become free. */
+    /**
+     * Returns the ports that the plan needs. Each keeps its number. New ones are scattered, and take no number that has
+     * just become free.
+     */
     public ProxyPorts allocate(GatewayPlan plan) {
         Map<String, Integer> next = new TreeMap<>();
         Set<Integer> used = new HashSet<>(numbers.values());

@@ -94,7 +94,7 @@ public final class CertificateStore implements KeyCertOptions {
         return PemKeys.dnsNames(manager.getCertificateChain(alias(manager))[0]);
     }
 
-    /** For each certificate of a Secret, how many DNS names it has. Empty if they cannot be read. */
+    /** Returns how many DNS names each certificate of a Secret has, or an empty list if they cannot be read. */
     public static List<Integer> countNames(JsonNode secret) {
         try {
             List<Integer> counts = new ArrayList<>();

@@ -31,14 +31,15 @@ import org.jspecify.annotations.Nullable;
  * The content of one Ingress.
  *
  * @param name {@code namespace/name}
- * @param createdAt of two Ingresses with the same path, the older one wins
+ * @param createdAt when it was created; of two Ingresses with the same path, the older one wins
  * @param hosts the hosts of all rules, also of those without paths; "" for every host
- * @param byDefault for requests that no path covers, null for none
+ * @param byDefault the rule for requests that no path covers, or null for none
  * @param twins the rules for hosts that redirect to one of its own, unless they have paths
  * @param tls certificates
- * @param secureHosts those that an entry of {@code tls} covers, with or without a Secret
- * @param closesHosts null unless a guard that is not obeyed also protects the other paths of its hosts
- * @param canary null unless it only takes some requests of another Ingress with the same paths
+ * @param secureHosts the hosts that an entry of {@code tls} covers, with or without a Secret
+ * @param closesHosts the rule for the other paths of its hosts, if a guard that is not obeyed protects them too; else
+ *     null
+ * @param canary selects the requests that it takes from another Ingress with the same paths; null if it is no canary
  */
 public record IngressRoutes(
         String name,
@@ -65,10 +66,10 @@ public record IngressRoutes(
     /**
      * One path of a host.
      *
-     * @param host in lower case, with {@code *.} for any first label; "" for every host
+     * @param host the host in lower case, with {@code *.} for any first label; "" for every host
      * @param exact whether the path must be equal; otherwise it is a prefix, element by element
-     * @param text in the form of {@link RequestPath#plain}
-     * @param stem null unless it also or only matches in another way
+     * @param text the path, in the form of {@link RequestPath#plain}
+     * @param stem a further way to match, by a plain beginning or a regular expression; null if the path has none
      */
     public record Path(
             String host,
@@ -84,7 +85,8 @@ public record IngressRoutes(
     /**
      * How all paths begin that a rule matches.
      *
-     * @param pattern null if the beginning suffices. Otherwise the rule matches only by this
+     * @param pattern the regular expression that alone decides whether the rule matches, or null if the beginning
+     *     suffices
      */
     public record Stem(String text, boolean ignoresCase, com.google.re2j.@Nullable Pattern pattern) {
         boolean matches(RouteRequest request) {
@@ -98,7 +100,7 @@ public record IngressRoutes(
      * A certificate.
      *
      * @param secret {@code namespace/name}
-     * @param hosts that use it; "" if the entry lists none
+     * @param hosts the hosts that use the certificate; "" if the entry lists none
      */
     public record Tls(String secret, Set<String> hosts) {}
 

@@ -7,7 +7,7 @@ import dev.troupe.api.validation.common.Path;
 
 /** Validates the annotation that makes a pod the mirror of a static pod. */
 public final class MirrorPodRules {
-    /** Its value is the uid that the static pod has on its node. */
+    /** The annotation of a mirror pod. Its value is the uid that the static pod has on its node. */
     public static final String ANNOTATION = "kubernetes.io/config.mirror";
 
     private static final Path PATH = Path.METADATA.child("annotations").key(ANNOTATION);
