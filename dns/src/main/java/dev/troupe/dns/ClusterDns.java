@@ -35,7 +35,7 @@ public final class ClusterDns implements ServiceListener {
     private volatile @Nullable DnsServer server;
 
     /**
-     * One that waits for no rules.
+     * Creates a DNS that waits for no rules.
      *
      * @param domain the cluster's domain, such as {@code cluster.local}
      */

@@ -42,7 +42,7 @@ public final class DnsConfigMaps {
     private final Supplier<Optional<ServerBlocks.Site>> site;
     private final Supplier<ChangeFeed> feed;
 
-    /** @param site empty if the built-in server is disabled */
+    /** @param site returns the built-in DNS server's site, or empty if that server is disabled */
     public DnsConfigMaps(Supplier<Optional<ServerBlocks.Site>> site, Supplier<ChangeFeed> feed) {
         this.site = site;
         this.feed = feed;

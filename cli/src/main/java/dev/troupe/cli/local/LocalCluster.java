@@ -72,7 +72,7 @@ public final class LocalCluster {
             this(nodes, nodes, database, runtime, isolated);
         }
 
-        /** The same with another VTEP, which can be changed in an existing cluster. */
+        /** Returns the same specification with another VTEP, which can be changed in an existing cluster. */
         public Spec by(String vtep) {
             return new Spec(nodes, controlNodes, database, runtime, isolated, network.by(vtep));
         }

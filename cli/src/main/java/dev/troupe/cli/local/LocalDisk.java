@@ -28,7 +28,7 @@ public final class LocalDisk {
     private final Path file;
     private @Nullable ScheduledExecutorService filler;
 
-    /** @param folder on this file system */
+    /** @param folder a folder on the file system that is to be filled */
     public LocalDisk(Path folder) {
         this.folder = folder;
         this.file = folder.resolve("chaos.fill");

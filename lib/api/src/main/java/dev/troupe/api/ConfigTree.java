@@ -19,7 +19,7 @@ public final class ConfigTree {
     private final JsonNode node;
     private final Consumer<FieldError> errors;
 
-    /** @param path empty for the whole file */
+    /** @param path the path of this part in the file, for errors; empty for the whole file */
     public ConfigTree(String path, JsonNode node, Consumer<FieldError> errors) {
         this.path = path;
         this.node = node;

@@ -156,7 +156,7 @@ public record GoUrl(
     }
 
     /**
-     * For Java's HTTP client, which sends neither the user nor the fragment.
+     * Returns the URL for Java's HTTP client, which sends neither the user nor the fragment.
      *
      * @throws IllegalArgumentException if that client cannot call the host
      */

@@ -34,7 +34,7 @@ public final class RegistryNames {
         return image.startsWith(HOST + '/');
     }
 
-    /** @param name without the namespace */
+    /** Returns whether a name, given without its namespace, is valid for a repository. */
     public static boolean isRepository(String name) {
         return name.length() <= MAX_REPOSITORY_LENGTH
                 && REPOSITORY.matcher(name).matches();

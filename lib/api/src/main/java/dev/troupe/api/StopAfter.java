@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How long an exclusive pod runs on after the lease of its node has ended.
  *
- * @param time that time, or null if the pod is never stopped
+ * @param time how long the pod runs on, or null if the pod is never stopped
  */
 public record StopAfter(@Nullable Duration time) {
     /** The annotation of pods; its value is {@code never} or a duration such as {@code 30s}. */

@@ -51,7 +51,7 @@ public interface AuditTrail {
      */
     UserInfo actsAs(UserInfo caller);
 
-    /** @param refusal as of {@code Authorizer.refusal} */
+    /** @param refusal returns the result of {@code Authorizer.refusal} for the request */
     void authorized(Supplier<Optional<String>> refusal);
 
     /**

@@ -38,7 +38,7 @@ public record Access(
      * @param copied the headers of its answer that the backend gets, and that a client cannot set
      * @param signIn the URL to which a client is redirected after 401, or null to pass the 401 on
      * @param returnTo the value of the header {@code X-Auth-Request-Redirect}
-     * @param headers further ones for the request to this server
+     * @param headers further headers for the request to this server
      */
     public record External(
             boolean tls,

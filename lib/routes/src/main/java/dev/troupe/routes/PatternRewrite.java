@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PatternRewrite(
         Pattern pattern, Template target, @Nullable Template prefix) implements RouteFilter {
-    /** @param target with the query that the backend gets */
+    /** @param target the new path or URL, with the query that the backend gets */
     public record Result(
             String target, boolean redirect, @Nullable String prefix) {}
 

@@ -34,10 +34,10 @@ public sealed interface RouteFilter
     record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove)
             implements RouteFilter {}
 
-    /** @param hostname empty to keep it */
+    /** @param hostname the new host name, or empty to keep that of the request */
     record Rewrite(String hostname, PathChange path) implements RouteFilter {}
 
-    /** @param share of the requests, from 0 to 1 */
+    /** @param share the share of the requests that is mirrored, from 0 to 1 */
     record Mirror(ServiceBackendRef target, double share) implements RouteFilter {}
 
     /** Answers every request with this error. */
@@ -49,7 +49,7 @@ public sealed interface RouteFilter
     /** @param always also if the host has no certificate */
     record ToHttps(boolean always) implements RouteFilter {}
 
-    /** @param value of {@code Strict-Transport-Security}, in responses to clients that use HTTPS */
+    /** @param value the value of {@code Strict-Transport-Security} in responses to clients that use HTTPS */
     record Hsts(String value) implements RouteFilter {}
 
     /** Sets a header of the request. An empty value removes it. */
@@ -92,7 +92,7 @@ public sealed interface RouteFilter
     /**
      * Keeps a client with its pod.
      *
-     * @param attributes further ones, each after a semicolon
+     * @param attributes the cookie's further attributes, each after a semicolon
      * @param secure whether the cookie is marked {@code Secure} even for clients that do not use HTTPS
      */
     record Cookie(String name, String path, String attributes, boolean secure) implements RouteFilter {

@@ -44,7 +44,9 @@ public record Rule(
                                         : Stream.empty()));
     }
 
-    /** @param service null if the reference is invalid: its share of the requests fails */
+    /**
+     * @param service the Service, or null if the reference is invalid, in which case its share of the requests fails
+     */
     public record Target(@Nullable ServiceBackendRef service, int weight, List<RouteFilter> filters) {}
 
     /**

@@ -44,7 +44,7 @@ public record Template(String text, boolean spaces) {
         return found.group(1) == null ? found.group(2) : found.group(1);
     }
 
-    /** @param values by the name of a variable, without the dollar sign */
+    /** @param values returns the value for the name of a variable, which comes without the dollar sign */
     public String expand(UnaryOperator<String> values) {
         return VARIABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(values.apply(name(found))));
     }

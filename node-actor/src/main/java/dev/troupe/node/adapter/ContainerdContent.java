@@ -48,7 +48,7 @@ public final class ContainerdContent {
                 .resolve(sha256);
     }
 
-    /** @param name as {@link ImageName#stored} gives it */
+    /** @param name the image's name, as {@link ImageName#stored} gives it */
     public Target target(String name) throws IOException {
         return images(ContainerdEvents.CRI_NAMESPACE, "list", "name==\"" + name + '"')
                 .lines()

@@ -91,7 +91,7 @@ public record ContainerdSettings(
                 config.getBoolean("selinux") && SeLinuxHost.THIS.labelsContainers());
     }
 
-    /** The same with other folders of network plugins and their configuration. */
+    /** Returns the same settings with other folders for network plugins and their configuration. */
     public ContainerdSettings withNetwork(Path plugins, Path config) {
         return new ContainerdSettings(
                 directory,

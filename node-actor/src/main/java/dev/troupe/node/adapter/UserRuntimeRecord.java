@@ -25,7 +25,7 @@ public record UserRuntimeRecord(String node, Path socket, String name, Path cniC
     private static final String FILE = "runtime.json";
 
     /**
-     * Empty if the node has never started with a runtime of the user's.
+     * Reads the record, or returns empty if the node has never started with a runtime of the user's.
      *
      * @param data the node's folder
      */

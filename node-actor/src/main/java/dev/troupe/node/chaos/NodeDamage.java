@@ -46,7 +46,7 @@ public final class NodeDamage {
         void run() throws IOException, InterruptedException;
     }
 
-    /** @param address this node's */
+    /** @param address the address of this node */
     public NodeDamage(ChaosSettings settings, String address, CrashHold hold, ContainerRuntime runtime) {
         this.settings = settings;
         this.address = address;

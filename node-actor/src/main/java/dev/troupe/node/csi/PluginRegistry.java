@@ -82,7 +82,7 @@ public final class PluginRegistry implements CsiDrivers {
         }
     }
 
-    /** @param otherTypes by the names that plugins give as their type */
+    /** @param otherTypes the further types of plugins, by the names that plugins give as their type */
     public PluginRegistry(KubeletPaths paths, DriverPublisher publisher, Map<String, PluginType> otherTypes) {
         this.otherTypes = Map.copyOf(otherTypes);
         this.paths = paths;

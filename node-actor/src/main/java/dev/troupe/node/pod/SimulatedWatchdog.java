@@ -25,7 +25,7 @@ public final class SimulatedWatchdog {
     private final ContainerRuntime runtime;
     private volatile long leaseEndNanos = System.nanoTime();
 
-    /** @param directory that of the {@link ExclusivePodFence} */
+    /** @param directory the directory of the {@link ExclusivePodFence} */
     public SimulatedWatchdog(Path directory, ContainerRuntime runtime) {
         this.list = new WatchdogList(directory);
         this.runtime = runtime;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class PodResourcesSocket {
     private PodResourcesSocket() {}
 
-    /** @param pods those of this node */
+    /** @param pods returns the pods of this node */
     public static LazyGrpcSocket listen(
             KubeletPaths paths, Supplier<List<StoredObject>> pods, PodAssignments assignments) throws IOException {
         Path folder = paths.folder().resolve("pod-resources");

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param attempt counts the instances of this container from 0; (name, attempt) is unique in a sandbox
  * @param image the image as the pod names it, which is kept for {@link ContainerStatus#image}
  * @param imageRef the image to run: the reference that pulling or inspecting it returned
- * @param logPath relative to {@link SandboxConfig#logDirectory}; empty for no log
+ * @param logPath the path of the log relative to {@link SandboxConfig#logDirectory}, or empty for no log
  * @param cdiDevices names in the Container Device Interface, as {@code nvidia.com/gpu=0}; see {@link RuntimeVersion#hasCdi}
  */
 public record ContainerConfig(

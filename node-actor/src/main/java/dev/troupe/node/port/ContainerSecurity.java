@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A container's security settings.
  *
  * @param runAsUser the user id; with null, {@code runAsUsername} or else the image decides
- * @param runAsUsername looked up in the image's /etc/passwd; empty for none
+ * @param runAsUsername a user name that is looked up in the image's /etc/passwd, or empty for none
  * @param runAsGroup the group id, which needs a user; null for the user's own group
  * @param capabilities changes to the runtime's default ones
  * @param maskedPaths paths of /proc and /sys that read as empty

@@ -7,7 +7,7 @@ import java.util.Map;
  *
  * @param cpuShares weight relative to other groups, 2 to 262144
  * @param cpuQuotaMicros CPU time in each period; -1 removes a limit
- * @param cpuPeriodMicros usually 100000
+ * @param cpuPeriodMicros the length of that period, usually 100000
  * @param memoryLimitBytes hard limit
  * @param oomScoreAdj -1000 to 1000
  * @param cpusetCpus the processors that may be used, such as {@code 0-3,5}

@@ -27,7 +27,9 @@ public record RuntimeStatus(Condition runtime, Condition network, Features featu
             this(recursiveReadOnly, strictGroups, List.of());
         }
 
-        /** @param name that of a RuntimeClass's handler; empty for the default one */
+        /**
+         * Returns the handler that a RuntimeClass names, if the runtime has it. An empty name means the default one.
+         */
         public Optional<Handler> handler(String name) {
             return handlers.stream()
                     .filter(handler -> handler.name().equals(name))

@@ -18,9 +18,9 @@ public final class VitalThreads {
     private static final int PRIORITY = Thread.NORM_PRIORITY + 2;
 
     /**
-     * With these, a JVM that runs as root turns priorities into nice values. The garbage collection, with the priority 9, goes before
-     * all else: the JVM stands still meanwhile, and the other nodes would consider it dead. The compilers come after the vital threads,
-     * but must not starve beside them.
+     * With these options, a JVM that runs as root turns priorities into nice values. The garbage collection, with the
+     * priority 9, goes before all else: the JVM stands still meanwhile, and the other nodes would consider it dead. The
+     * compilers come after the vital threads, but must not starve beside them.
      */
     public static final List<String> JVM_OPTIONS = List.of(
             "-XX:ThreadPriorityPolicy=1",

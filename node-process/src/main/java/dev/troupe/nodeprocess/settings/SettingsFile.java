@@ -21,7 +21,7 @@ public final class SettingsFile {
 
     /**
      * @param settings the values by their paths; the keys of maps among the values are not paths and may contain dots
-     * @param further counts where the settings have no value
+     * @param further the configuration that applies where the settings have no value
      */
     public static String text(Map<String, Object> settings, Config further) {
         Map<String, Object> root = new LinkedHashMap<>();

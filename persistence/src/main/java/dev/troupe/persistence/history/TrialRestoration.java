@@ -26,7 +26,7 @@ public final class TrialRestoration {
     /** What the trial has restored, and what the replay has found. */
     public record Result(Restoration.Restored restored, VerificationResult verification, List<StoredObject> objects) {}
 
-    /** @param settings of an empty database that nobody else uses */
+    /** @param settings the settings of an empty database that nobody else uses */
     public static Result run(
             PersistenceSettings settings,
             InputStream backup,

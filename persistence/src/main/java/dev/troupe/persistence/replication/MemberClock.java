@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A member's time and threads. All its waiting goes through here, so that a simulator can replace them. */
 public interface MemberClock {
-    /** Those of the JVM. */
+    /** The clocks of the JVM. */
     MemberClock SYSTEM = new MemberClock() {};
 
     default long nanoTime() {

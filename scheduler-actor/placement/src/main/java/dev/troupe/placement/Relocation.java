@@ -39,7 +39,7 @@ public final class Relocation {
     private final MoveReservations reservations = new MoveReservations(names);
     private final SchedulingCycle cycle;
 
-    /** @param weights of the scheduler's scores, if not the defaults */
+    /** @param weights the weights of the scheduler's scores by name, where they differ from the defaults */
     public Relocation(Map<String, Integer> weights) {
         List<Score> scores = Score.ALL.stream()
                 .filter(score -> !(score instanceof DynamicResourcesScore))

@@ -68,7 +68,7 @@ public final class VolumeTable {
         return volumes.values();
     }
 
-    /** Null for an unknown class. */
+    /** Returns the StorageClass of a claim, or null if that class is unknown. */
     public @Nullable StorageClass classOf(Claim claim) {
         return classes.get(claim.className(""));
     }

@@ -17,7 +17,10 @@ public final class PluginLinks {
     private final Path folder;
     private final List<Path> sources;
 
-    /** @param sources of two plugins with one name, that of the earlier folder is used; folders may be missing */
+    /**
+     * @param sources the folders with plugins, which may be missing; of two plugins with one name, that of the earlier
+     *     folder is used
+     */
     public PluginLinks(Path folder, List<Path> sources) {
         this.folder = folder;
         this.sources = List.copyOf(sources);

@@ -42,7 +42,7 @@ public final class TunnelKeeper {
      */
     public record Outcome(String key, TunnelReport report) {}
 
-    /** @param keyLifetime zero for no end */
+    /** @param keyLifetime how long a key is used, or zero for no limit */
     public TunnelKeeper(TunnelKernel kernel, TunnelStore store, Duration keyLifetime, InstantSource clock) {
         this.kernel = kernel;
         this.store = store;

@@ -79,7 +79,7 @@ public record Vtep(
                 Forwarder.KERNEL);
     }
 
-    /** The same for which {@code other} forwards. */
+    /** Returns the same end point with another forwarder. */
     public Vtep by(Forwarder other) {
         return new Vtep(device, vni, udpPort, underlay, underlayAddress, mac, mtuBytes, subnets, other);
     }

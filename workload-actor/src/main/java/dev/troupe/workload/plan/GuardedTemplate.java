@@ -37,7 +37,7 @@ public enum GuardedTemplate {
         return reason;
     }
 
-    /** That of a workload; {@link #ACCEPTED} if it has no guard. */
+    /** Returns the state of a workload's template, which is {@link #ACCEPTED} if the workload has no guard. */
     public static GuardedTemplate of(StoredObject workload) {
         JsonNode condition = Conditions.find(workload.view(), CONDITION);
         if (condition.isMissingNode()) {

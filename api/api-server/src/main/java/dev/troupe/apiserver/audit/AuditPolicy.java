@@ -23,7 +23,7 @@ public record AuditPolicy(List<AuditRule> rules, Set<Stage> omitStages, boolean 
     /** What to log of a request. */
     public record Decision(Level level, Set<Stage> omitStages, boolean omitManagedFields) {}
 
-    /** @param user null if the credentials are invalid; rules for users or groups do not match then */
+    /** @param user the caller, or null if the credentials are invalid; rules for users or groups do not match then */
     public Decision decide(@Nullable UserInfo user, RequestInfo info) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, info)) {

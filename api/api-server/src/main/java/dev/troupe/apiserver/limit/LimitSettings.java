@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param firstRequest how long a connection may be open without an authenticated request
  * @param idle how long any other connection may be open without an active request
  * @param reads together with {@code writes} the number of concurrent requests, which priority levels share
- * @param writes see {@code reads}
+ * @param writes the same limit as {@code reads}, for requests that write
  * @param transfer the time limit for receiving the body of a request, and for sending a response
  * @param bodyBytes the total size of the large bodies of active requests
  * @param answerBytes the total size of the large responses that clients have not read yet
@@ -31,7 +31,7 @@ public record LimitSettings(
         }
     }
 
-    /** @param limits that section */
+    /** Reads the settings from their own section of the configuration. */
     public static LimitSettings from(Config limits) {
         return new LimitSettings(
                 limits.getInt("connections"),

@@ -32,6 +32,6 @@ public interface PastUsages {
         return ask(nodes, query, Duration.ofSeconds(30));
     }
 
-    /** The same with another limit for the whole time. */
+    /** Asks the nodes as the other method does, with another limit for the whole time. */
     Answers ask(Collection<String> nodes, UsageQuery query, Duration timeout);
 }

@@ -16,7 +16,7 @@ public final class VerbTable {
 
     private final Map<String, Verb> unstored = new HashMap<>();
 
-    /** @param subresource empty for the objects themselves */
+    /** Sets what serves a verb on a subresource, or on the objects themselves if the subresource is empty. */
     public VerbTable put(String subresource, String verb, Verb serving) {
         verbs.computeIfAbsent(subresource, first -> new HashMap<>()).put(verb, serving);
         return this;

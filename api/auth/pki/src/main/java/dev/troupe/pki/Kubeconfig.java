@@ -38,7 +38,7 @@ public final class Kubeconfig {
     }
 
     /**
-     * For any user.
+     * Returns the text of a kubeconfig for any user.
      *
      * @param cluster the cluster's name, which the context takes too
      * @param server the URL of the API, {@code https://host:port}

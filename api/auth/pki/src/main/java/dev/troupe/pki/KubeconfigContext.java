@@ -76,8 +76,8 @@ public final class KubeconfigContext {
     }
 
     /**
-     * Those of a context in several files. As for kubectl, the first file that has a name or a {@code current-context} counts.
-     * A single file with one cluster needs no context.
+     * Reads the entries of a context from several files. As for kubectl, the first file that has a name or a
+     * {@code current-context} counts. A single file with one cluster needs no context.
      *
      * @param name the name of the context; empty for the current one
      */

@@ -75,7 +75,7 @@ public final class TokenVerifier {
     }
 
     /**
-     * Empty if the token is not valid.
+     * Verifies a token, and returns empty if the token is not valid.
      *
      * @param audiences the token must be for one of these; empty for the API server
      */

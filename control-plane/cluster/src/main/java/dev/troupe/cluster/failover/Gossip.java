@@ -11,7 +11,7 @@ public interface Gossip {
     /** The other members, without those that the gossip removes by itself. */
     List<Peer> others();
 
-    /** False if this node's failure detector has given it up. */
+    /** Returns whether a peer is available, which it is until this node's failure detector has given it up. */
     boolean isAvailable(Peer peer);
 
     /** Whether this node is a full member. */

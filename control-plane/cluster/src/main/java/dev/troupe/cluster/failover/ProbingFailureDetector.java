@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * next one is due, because shards need its connection.
  */
 public final class ProbingFailureDetector implements FailureDetector, FailureDetectorWithAddress {
-    /** As {@code heartbeat-interval} in the settings. */
+    /** The time between two heartbeats, the same as {@code heartbeat-interval} in the settings. */
     public static final Duration GOSSIP_INTERVAL = Duration.ofSeconds(1);
 
     private final MachineProbes probes;

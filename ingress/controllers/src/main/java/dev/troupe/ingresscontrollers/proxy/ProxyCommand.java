@@ -24,7 +24,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 /**
  * How a node starts its proxy.
  *
- * @param config has the whole of {@code troupe}
+ * @param config the configuration, with the whole section {@code troupe}
  * @param jar the jar of the module {@code proxy}, with its libraries beside it
  * @param accessLogs a directory
  */

@@ -18,7 +18,7 @@ import java.util.List;
  * @param idleTimeout how long a client may take to send the head of a request, after it has connected or received its
  *     last response
  * @param maxConnections the maximum of client connections
- * @param trustedProxies whose word on their clients counts
+ * @param trustedProxies the networks of proxies whose statements about their clients are believed
  * @param proxyProtocol whether these may begin a connection with the header of the PROXY protocol
  * @param accessLog whether each request is logged
  */

@@ -49,7 +49,7 @@ public final class ManagedFields {
         track(before, after, schema, OwnerVersions.ALIKE, manager, subresource, apiVersion, now);
     }
 
-    /** The same for a kind whose fields have other names in other versions. */
+    /** Tracks the owners of fields for a kind whose fields have other names in other versions. */
     public static void track(
             @Nullable ObjectNode before,
             ObjectNode after,

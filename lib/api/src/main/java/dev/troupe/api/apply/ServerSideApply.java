@@ -55,7 +55,7 @@ public final class ServerSideApply {
         return apply(live, config, schema, OwnerVersions.ALIKE, manager, force, subresource, now);
     }
 
-    /** The same for a kind whose fields have other names in other versions. */
+    /** Applies a configuration to an object of a kind whose fields have other names in other versions. */
     public static ObjectNode apply(
             @Nullable ObjectNode live,
             ObjectNode config,

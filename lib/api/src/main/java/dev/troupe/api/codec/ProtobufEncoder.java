@@ -65,7 +65,7 @@ public final class ProtobufEncoder {
     }
 
     /**
-     * For an object that is too long to be encoded at once.
+     * Begins to encode an object that is too long to be encoded at once.
      *
      * @param first a JSON object with its first fields, as for {@link #encode}
      * @return an encoder for its parts, or null if it cannot be encoded in protobuf

@@ -156,7 +156,7 @@ public final class YamlDocuments {
     }
 
     /**
-     * For a file that is valid YAML but lacks what it should have: names a space in it that YAML takes for a letter.
+     * Names a space that YAML takes for a letter, to explain why a valid file lacks what it should have.
      *
      * @return a text to append to an error, such as {@code ; line 4 has the character U+00A0 (no-break space)}, or an
      *     empty text

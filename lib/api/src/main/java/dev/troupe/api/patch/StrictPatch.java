@@ -40,7 +40,7 @@ public final class StrictPatch {
         return of(patch, false);
     }
 
-    /** The same for a JSON patch, whose operations may also have unknown fields. */
+    /** Returns the same findings for a JSON patch, whose operations may also have unknown fields. */
     public static List<String> ofOperations(byte[] patch) {
         return of(patch, true).stream().map(text -> "json patch " + text).toList();
     }

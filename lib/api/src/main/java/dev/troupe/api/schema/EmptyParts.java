@@ -72,7 +72,7 @@ public final class EmptyParts {
         this.fields = fields;
     }
 
-    /** @param typeName as {@code io.k8s.api.core.v1.Pod}; an unknown type has no empty parts */
+    /** Returns the empty parts of a type, such as {@code io.k8s.api.core.v1.Pod}. An unknown type has none. */
     public static EmptyParts of(String typeName) {
         EmptyParts known = BY_TYPE.get(typeName);
         return known != null ? known : BY_TYPE.computeIfAbsent(typeName, EmptyParts::read);

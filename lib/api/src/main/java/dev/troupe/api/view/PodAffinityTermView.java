@@ -16,7 +16,7 @@ public final class PodAffinityTermView {
         this.weight = weight;
     }
 
-    /** From 1 to 100 for a preferred term, 0 for a required one. */
+    /** Returns the weight, which is from 1 to 100 for a preferred term, and 0 for a required one. */
     public int weight() {
         return weight;
     }

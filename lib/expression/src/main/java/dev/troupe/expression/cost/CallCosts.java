@@ -39,7 +39,7 @@ public final class CallCosts {
         }
     }
 
-    /** @param size of the result; null if it follows from the type */
+    /** @param size the size of the result, or null if it follows from the type */
     public record Call(double cost, @Nullable SizeRange size) {
         private static Call of(double cost) {
             return new Call(cost, null);

@@ -45,7 +45,7 @@ public record MountPoint(Path path, String type, String source) {
         return !isMount && Files.isSymbolicLink(named) && Files.exists(named) ? named.toRealPath() : named;
     }
 
-    /** @param line of {@code /proc/self/mountinfo} */
+    /** Parses a line of {@code /proc/self/mountinfo}. */
     public static MountPoint of(String line) {
         String[] parts = line.split(" - ", 2); // optional fields end here; the kernel escapes spaces in paths
         String[] system = parts[1].split(" ");

@@ -30,7 +30,7 @@ public final class ThisUser {
         return isRoot() && hasCapability(CAP_CHOWN) && hasCapability(CAP_SETUID) && hasCapability(CAP_SETGID);
     }
 
-    /** @param number of the capability, as in {@code linux/capability.h} */
+    /** Returns whether this process has the capability with this number in {@code linux/capability.h}. */
     public static boolean hasCapability(int number) {
         try {
             return Files.readAllLines(Path.of("/proc/self/status")).stream()

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A fault or a failed check of a chaos run. {@link ChaosEvents} stores it.
  *
  * @param run the run's namespace, which begins with {@link #RUN_PREFIX}
- * @param number unique in the run
+ * @param number the number of the span, which is unique in the run
  * @param action the scenario's word for the fault, such as {@code kill-node}, or {@code check}
  * @param text what chaos did, as in "cut the power of node-2", or a whole sentence about a check
  * @param subjects what it has hit; empty if that is no object, such as the database

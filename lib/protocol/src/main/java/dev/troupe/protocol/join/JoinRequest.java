@@ -14,9 +14,10 @@ import java.util.List;
  * @param roles {@code control}, {@code worker} or both
  * @param addresses the IP addresses for connections from other nodes, the primary first
  * @param certificateRequest PKCS#10 in PEM; the private key stays on the machine
- * @param certificate PEM; the one that a node whose address changes has for the request's key. Empty for a new machine
- * @param followsNetwork whether the machine follows the cluster's network settings. Only the first two releases of
- *     0.1.0 do not, and they are refused
+ * @param certificate the certificate in PEM that a node whose address changes has for the request's key; empty for a
+ *     new machine
+ * @param followsNetwork whether the machine's release may join. The flag is false only from the first two releases
+ *     of 0.1.0, which are refused
  */
 public record JoinRequest(
         String name,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The credentials and settings of a new node.
  *
- * @param certificate PEM; for the user {@code system:node:NAME}
+ * @param certificate the node's certificate in PEM, for the user {@code system:node:NAME}
  * @param number the node's index in the pod network, from 1; permanent for each name
  * @param podSubnet the addresses of its pods, a part of the first range in {@code network.podCidr}
  * @param network the settings that all nodes share
@@ -39,7 +39,8 @@ public record NodeCredentials(
      *     announces
      * @param certificateNames further names and addresses in the API's certificate
      * @param nodePrefixV6 the same length as {@code nodePrefix} for the IPv6 subnet, or 0 for the default
-     * @param encryption see {@link ClusterNetwork.Encryption}; empty for none
+     * @param encryption how traffic between nodes is encrypted, or empty for not at all; see
+     *     {@link ClusterNetwork.Encryption}
      */
     public record Network(
             String podCidr,
@@ -144,8 +145,8 @@ public record NodeCredentials(
         }
 
         /**
-         * For a journal in embedded databases. A version of Troupe that cannot replicate refuses to start with this URL; with
-         * {@code embedded} it would found a second cluster.
+         * Returns the secrets for a journal in embedded databases. A version of Troupe that cannot replicate refuses to
+         * start with this URL; with {@code embedded} it would found a second cluster.
          *
          * @param members {@code host:port} of their logs
          */

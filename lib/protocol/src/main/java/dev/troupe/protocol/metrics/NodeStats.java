@@ -79,6 +79,6 @@ public record NodeStats(
     public record PodDisks(
             Map<String, FileSystem> rootfs, Map<String, FileSystem> logs, List<Volume> volumes, FileSystem ephemeral) {}
 
-    /** @param claim empty for a volume without one */
+    /** @param claim the name of the volume's claim, or empty for a volume without one */
     public record Volume(String name, String claim, FileSystem space) {}
 }

@@ -33,7 +33,7 @@ public record DumpRequest(ResourceKey pod, String container, Kind kind, Duration
     }
 
     /**
-     * Empty if the stream is not such a request.
+     * Returns the request for a dump that a stream carries, or empty if the stream is not such a request.
      *
      * @throws ApiException 400 if its arguments are wrong
      */

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Admission(long revision, @Nullable ObjectNode object) {
     /**
-     * For a dry run whose result webhooks and policies will change. The result is not validated, because they may
-     * correct it. That of a create is validated, but its name may be taken.
+     * The admission of a dry run whose result webhooks and policies will change. The result is not validated, because
+     * they may correct it. That of a create is validated, but its name may be taken.
      */
     public static final Admission PENDING = new Admission(-1, null);
 

@@ -11,8 +11,8 @@ public interface ControlNodeCipher {
     byte[] encrypt(String purpose, byte[] plain);
 
     /**
-     * Empty if the content was changed, or encrypted for another purpose or in a cluster with another CA, as that of a
-     * restored backup.
+     * Returns the decrypted content, or empty if the content was changed, or encrypted for another purpose or in a
+     * cluster with another CA, as that of a restored backup.
      */
     Optional<byte[]> decrypt(String purpose, byte[] encrypted);
 }

@@ -23,7 +23,7 @@ public record WriteResponse(StoredObject object, Outcome outcome, List<String> w
         DELETING
     }
 
-    /** The same with the object at another revision. */
+    /** Returns the same response with the object at another revision. */
     public WriteResponse at(long revision) {
         return new WriteResponse(object.at(revision), outcome, warnings);
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param guards decide who may reach the Ingress and are not obeyed, so it is closed
  * @param ignored the others that are not obeyed, except guards that are switched off
  * @param obeyed the annotations of ingress-nginx that Troupe understands
- * @param nginx what these ask for
+ * @param nginx the behavior that the obeyed annotations ask for
  */
 public record IngressAnnotations(List<String> guards, List<String> ignored, List<String> obeyed, NginxIngress nginx) {
     private static final Pattern FOREIGN = Pattern.compile(

@@ -24,7 +24,7 @@ public final class IngressProblems {
 
     private IngressProblems() {}
 
-    /** @param reason that of the event */
+    /** @param reason the reason of the event that reports the problem */
     public record Problem(String reason, String message) {}
 
     /** The worst comes first. An Ingress of another controller has none. */

@@ -239,7 +239,7 @@ public final class NginxIngress {
                 : null;
     }
 
-    /** @param path as the Ingress has it; {@code /} for its default backend */
+    /** Returns the filters for a path as the Ingress has it, or for its default backend if the path is {@code /}. */
     public List<RouteFilter> filters(String path) {
         if (!applies()) {
             return List.of();

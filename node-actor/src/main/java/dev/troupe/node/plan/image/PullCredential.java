@@ -17,8 +17,8 @@ import java.util.Objects;
 public record PullCredential(RegistryAuth auth, String secret) {
 
     /**
-     * For the cluster's registry, which knows the node by its certificate and only asks for whom it pulls. As with a pull
-     * secret, a pod of another service account cannot use the image without asking again.
+     * Returns the credential for the cluster's registry, which knows the node by its certificate and only asks for whom
+     * it pulls. As with a pull secret, a pod of another service account cannot use the image without asking again.
      */
     public static PullCredential ofAccount(Pod pod) {
         String namespace = pod.getMetadata().getNamespace();

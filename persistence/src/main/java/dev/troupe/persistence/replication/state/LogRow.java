@@ -53,7 +53,7 @@ public record LogRow(
                 && text.codePoints().noneMatch(each -> each == 0 || Character.getType(each) == Character.SURROGATE);
     }
 
-    /** At least its size in the log. */
+    /** Returns an upper bound of the row's size in the log. */
     public int bytes() {
         int characters = persistenceId.length() + writer.length() + adapterManifest.length() + manifest.length();
         return payload.length + 3 * characters + 4 * Long.BYTES;

@@ -24,7 +24,7 @@ public interface MemberDatabase {
         byte[] next() throws IOException;
     }
 
-    /** Empty if the journal is not replicated. */
+    /** Returns the database's position in the log, or empty if the journal is not replicated. */
     Optional<LogPosition> position() throws SQLException;
 
     /** The revision of the newest row; 0 if there is none. */

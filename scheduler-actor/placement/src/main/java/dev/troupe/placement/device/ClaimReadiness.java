@@ -23,7 +23,7 @@ public sealed interface ClaimReadiness {
     /** The allocation must be given back. */
     record Unusable(String why) implements ClaimReadiness {}
 
-    /** By the binding conditions of the claim's devices. */
+    /** Returns the readiness that follows from the binding conditions of the claim's devices. */
     static ClaimReadiness ofConditions(DeviceClaim claim, Instant now) {
         boolean waiting = false;
         for (JsonNode result : claim.allocation().path("devices").path("results")) {

@@ -145,7 +145,7 @@ public final class DeviceAttempt {
         return sum;
     }
 
-    /** @param place of a node for which there is no {@link #reason} */
+    /** @param place the place in the table of a node for which there is no {@link #reason} */
     public ClaimPlacement placement(NodeTable nodes, int place, Instant now) {
         Outcome outcome = outcome(nodes, place);
         List<ClaimPlacement.Entry> entries = new ArrayList<>();

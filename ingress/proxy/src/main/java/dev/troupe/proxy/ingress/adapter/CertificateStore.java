@@ -49,7 +49,7 @@ public final class CertificateStore implements KeyCertOptions {
         this.names = names;
     }
 
-    /** @param keyPem PKCS#8 */
+    /** Sets the default certificate and its key, which must be PKCS#8 in PEM. */
     public void setDefault(String certificatePem, String keyPem) {
         this.byDefault = new PemKeyCertOptions()
                 .setCertValue(Buffer.buffer(certificatePem))

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param hosts the hosts of all rules, also of those without paths; "" for every host
  * @param byDefault the rule for requests that no path covers, or null for none
  * @param twins the rules for hosts that redirect to one of its own, unless they have paths
- * @param tls certificates
+ * @param tls the certificates for its hosts
  * @param secureHosts the hosts that an entry of {@code tls} covers, with or without a Secret
  * @param closesHosts the rule for the other paths of its hosts, if a guard that is not obeyed protects them too; else
  *     null
