@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param firstRequest how long a connection may be open without an authenticated request
  * @param idle how long any other connection may be open without an active request
  * @param reads together with {@code writes} the number of concurrent requests, which priority levels share
- * @param writes the same limit as {@code reads}, for requests that write
+ * @param writes is added to {@code reads} to give that number
  * @param transfer the time limit for receiving the body of a request, and for sending a response
  * @param bodyBytes the total size of the large bodies of active requests
  * @param answerBytes the total size of the large responses that clients have not read yet
