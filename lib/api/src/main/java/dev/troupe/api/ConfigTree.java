@@ -19,7 +19,7 @@ public final class ConfigTree {
     private final JsonNode node;
     private final Consumer<FieldError> errors;
 
-    /** @param path empty for the whole file */
+    /** @param path the path of this part in the file, for errors; empty for the whole file */
     public ConfigTree(String path, JsonNode node, Consumer<FieldError> errors) {
         this.path = path;
         this.node = node;
@@ -151,7 +151,7 @@ public final class ConfigTree {
         return children;
     }
 
-    /** Empty if it is missing. */
+    /** Returns the list in a field, or a node without elements if the field is missing. */
     public JsonNode list(String field) {
         JsonNode value = node.path(field);
         if (!isMissing(value) && !value.isArray()) {

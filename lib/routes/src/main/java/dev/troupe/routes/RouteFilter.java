@@ -34,10 +34,10 @@ public sealed interface RouteFilter
     record Headers(boolean ofResponse, Map<String, String> set, Map<String, String> add, List<String> remove)
             implements RouteFilter {}
 
-    /** @param hostname empty to keep it */
+    /** @param hostname the new host name, or empty to keep that of the request */
     record Rewrite(String hostname, PathChange path) implements RouteFilter {}
 
-    /** @param share of the requests, from 0 to 1 */
+    /** @param share the share of the requests that is mirrored, from 0 to 1 */
     record Mirror(ServiceBackendRef target, double share) implements RouteFilter {}
 
     /** Answers every request with this error. */
@@ -49,7 +49,7 @@ public sealed interface RouteFilter
     /** @param always also if the host has no certificate */
     record ToHttps(boolean always) implements RouteFilter {}
 
-    /** @param value of {@code Strict-Transport-Security}, in responses to clients that use HTTPS */
+    /** @param value the value of {@code Strict-Transport-Security} in responses to clients that use HTTPS */
     record Hsts(String value) implements RouteFilter {}
 
     /** Sets a header of the request. An empty value removes it. */
@@ -92,8 +92,8 @@ public sealed interface RouteFilter
     /**
      * Keeps a client with its pod.
      *
-     * @param attributes further ones, each after a semicolon
-     * @param secure also for clients that use no HTTPS
+     * @param attributes the cookie's further attributes, each after a semicolon
+     * @param secure whether the cookie is marked {@code Secure} even for clients that do not use HTTPS
      */
     record Cookie(String name, String path, String attributes, boolean secure) implements RouteFilter {
         public Cookie withPath(String other) {
@@ -113,12 +113,12 @@ public sealed interface RouteFilter
     /** Keeps requests out of the access log. */
     record Unlogged() implements RouteFilter {}
 
-    /** Empty texts and the port 0 keep what the request has. */
+    /** Redirects the client. Empty texts and the port 0 keep what the request has. */
     record Redirect(String scheme, String hostname, int port, PathChange path, int code) implements RouteFilter {
         /**
          * The header {@code Location}.
          *
-         * @param host of the request, without a port
+         * @param host the host of the request, without a port
          * @param target path and query, after {@link #path}
          */
         public String location(boolean secure, String host, int listenerPort, String target) {
@@ -131,7 +131,7 @@ public sealed interface RouteFilter
         }
     }
 
-    /** At most one of the two replacements is given. */
+    /** Replaces the whole path or its matched prefix. At most one of the two replacements is given. */
     record PathChange(@Nullable String whole, @Nullable String prefix) {
         /**
          * @param raw the path as the client sent it, without dots: they must not leave the new prefix

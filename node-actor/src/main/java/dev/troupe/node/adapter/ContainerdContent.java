@@ -33,7 +33,10 @@ public final class ContainerdContent {
     /** What a name refers to. */
     public record Target(String mediaType, String digest) {}
 
-    /** For temporary archives, on the disk of the images. It exists if this node has ever shared images. */
+    /**
+     * Returns the folder for temporary archives, on the disk of the images. It exists if this node has ever shared
+     * images.
+     */
     public Path inbox() {
         return settings.directory().resolve("from-peers");
     }
@@ -45,7 +48,7 @@ public final class ContainerdContent {
                 .resolve(sha256);
     }
 
-    /** @param name as {@link ImageName#stored} gives it */
+    /** @param name the image's name, as {@link ImageName#stored} gives it */
     public Target target(String name) throws IOException {
         return images(ContainerdEvents.CRI_NAMESPACE, "list", "name==\"" + name + '"')
                 .lines()

@@ -12,8 +12,8 @@ import java.util.Map;
 /** The usage that nodes have recorded. */
 public interface PastUsages {
     /**
-     * @param tables by node
-     * @param missing for each node that gave none, why
+     * @param tables the table of each node, by the node's name
+     * @param missing the reason for each node that gave no table
      */
     record Answers(Map<String, UsageTable> tables, Map<String, String> missing) {}
 
@@ -32,6 +32,6 @@ public interface PastUsages {
         return ask(nodes, query, Duration.ofSeconds(30));
     }
 
-    /** The same with another limit for the whole time. */
+    /** Asks the nodes as the other method does, with another limit for the whole time. */
     Answers ask(Collection<String> nodes, UsageQuery query, Duration timeout);
 }

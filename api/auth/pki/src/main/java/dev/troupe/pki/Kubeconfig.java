@@ -38,7 +38,7 @@ public final class Kubeconfig {
     }
 
     /**
-     * For any user.
+     * Returns the text of a kubeconfig for any user.
      *
      * @param cluster the cluster's name, which the context takes too
      * @param server the URL of the API, {@code https://host:port}
@@ -95,7 +95,7 @@ public final class Kubeconfig {
     /**
      * The same kubeconfig with another namespace in its context.
      *
-     * @param text as {@link #text} writes it
+     * @param text a kubeconfig as {@link #text} writes it
      * @param namespace a valid name, which cannot add to the YAML
      */
     public static String inNamespace(String text, String namespace) {

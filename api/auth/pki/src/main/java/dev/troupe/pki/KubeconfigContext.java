@@ -70,14 +70,14 @@ public final class KubeconfigContext {
                 config.fields().at("/contexts/0/context"));
     }
 
-    /** Those of {@code current-context}, as kubectl takes them. */
+    /** Reads the entries of the file's {@code current-context}, as kubectl takes them. */
     public static KubeconfigContext current(Path file) throws IOException {
         return merged(List.of(file), "");
     }
 
     /**
-     * Those of a context in several files. As for kubectl, the first file that has a name or a {@code current-context} counts.
-     * A single file with one cluster needs no context.
+     * Reads the entries of a context from several files. As for kubectl, the first file that has a name or a
+     * {@code current-context} counts. A single file with one cluster needs no context.
      *
      * @param name the name of the context; empty for the current one
      */

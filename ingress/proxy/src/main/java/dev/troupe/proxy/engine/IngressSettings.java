@@ -9,8 +9,8 @@ import java.util.List;
  * The section {@code troupe.ingress}.
  *
  * @param enabled whether this node serves Ingresses
- * @param httpPort of the node's address
- * @param httpsPort of the node's address
+ * @param httpPort the port for HTTP at the node's address
+ * @param httpsPort the port for HTTPS at the node's address
  * @param eventLoops threads that serve connections
  * @param nativeTls whether to use BoringSSL for TLS if it can be loaded
  * @param connectTimeout how long one pod may take to accept a connection
@@ -18,7 +18,7 @@ import java.util.List;
  * @param idleTimeout how long a client may take to send the head of a request, after it has connected or received its
  *     last response
  * @param maxConnections the maximum of client connections
- * @param trustedProxies whose word on their clients counts
+ * @param trustedProxies the networks of proxies whose statements about their clients are believed
  * @param proxyProtocol whether these may begin a connection with the header of the PROXY protocol
  * @param accessLog whether each request is logged
  */

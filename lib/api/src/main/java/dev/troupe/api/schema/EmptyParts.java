@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * exists. Stored objects may lack them, so they are added to what clients see. Thread-safe.
  */
 public final class EmptyParts {
-    /** For types that have none, as custom kinds. */
+    /** The value for types that have no empty parts, such as custom kinds. */
     public static final EmptyParts NONE = new EmptyParts(List.of());
 
     private static final Map<String, EmptyParts> BY_TYPE = new ConcurrentHashMap<>();
@@ -72,7 +72,7 @@ public final class EmptyParts {
         this.fields = fields;
     }
 
-    /** @param typeName as {@code io.k8s.api.core.v1.Pod}; an unknown type has no empty parts */
+    /** Returns the empty parts of a type, such as {@code io.k8s.api.core.v1.Pod}. An unknown type has none. */
     public static EmptyParts of(String typeName) {
         EmptyParts known = BY_TYPE.get(typeName);
         return known != null ? known : BY_TYPE.computeIfAbsent(typeName, EmptyParts::read);

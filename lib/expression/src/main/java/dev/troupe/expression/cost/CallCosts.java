@@ -39,7 +39,7 @@ public final class CallCosts {
         }
     }
 
-    /** @param size of the result; null if it follows from the type */
+    /** @param size the size of the result, or null if it follows from the type */
     public record Call(double cost, @Nullable SizeRange size) {
         private static Call of(double cost) {
             return new Call(cost, null);
@@ -50,7 +50,7 @@ public final class CallCosts {
      * The cost of a call.
      *
      * @param target what a member function is called on; null for others
-     * @return null if the function is not one of Kubernetes
+     * @return the cost, or null if the function is not one of those that Kubernetes adds
      */
     public static @Nullable Call of(String function, @Nullable Argument target, List<Argument> arguments) {
         Argument first = arguments.isEmpty() ? null : arguments.getFirst();

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A mount as the kernel lists it.
  *
- * @param type of its file system, as {@code ext4} or {@code nfs4}
+ * @param type the type of its file system, such as {@code ext4} or {@code nfs4}
  * @param source what is mounted, as {@code server:/path}
  */
 public record MountPoint(Path path, String type, String source) {
@@ -45,7 +45,7 @@ public record MountPoint(Path path, String type, String source) {
         return !isMount && Files.isSymbolicLink(named) && Files.exists(named) ? named.toRealPath() : named;
     }
 
-    /** @param line of {@code /proc/self/mountinfo} */
+    /** Parses a line of {@code /proc/self/mountinfo}. */
     public static MountPoint of(String line) {
         String[] parts = line.split(" - ", 2); // optional fields end here; the kernel escapes spaces in paths
         String[] system = parts[1].split(" ");

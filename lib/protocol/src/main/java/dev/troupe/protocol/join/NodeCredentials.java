@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The credentials and settings of a new node.
  *
- * @param certificate PEM; for the user {@code system:node:NAME}
+ * @param certificate the node's certificate in PEM, for the user {@code system:node:NAME}
  * @param number the node's index in the pod network, from 1; permanent for each name
  * @param podSubnet the addresses of its pods, a part of the first range in {@code network.podCidr}
  * @param network the settings that all nodes share
- * @param control only for control nodes, else null
+ * @param control the secrets that only a control node gets, or null for a worker
  */
 public record NodeCredentials(
         String certificate,
@@ -38,8 +38,9 @@ public record NodeCredentials(
      * @param announced whether {@code endpoint} is an address in the nodes' network that one control node at a time
      *     announces
      * @param certificateNames further names and addresses in the API's certificate
-     * @param nodePrefixV6 as {@code nodePrefix}, for IPv6; 0 for the usual one
-     * @param encryption see {@link ClusterNetwork.Encryption}; empty for none
+     * @param nodePrefixV6 the same length as {@code nodePrefix} for the IPv6 subnet, or 0 for the default
+     * @param encryption how traffic between nodes is encrypted, or empty for not at all; see
+     *     {@link ClusterNetwork.Encryption}
      */
     public record Network(
             String podCidr,
@@ -110,7 +111,7 @@ public record NodeCredentials(
             disabled = List.copyOf(Objects.requireNonNullElse(disabled, List.of()));
         }
 
-        /** With all parts. */
+        /** Creates an overlay in which no part is disabled. */
         public Overlay(int vni, int udpPort) {
             this(vni, udpPort, List.of());
         }
@@ -144,8 +145,8 @@ public record NodeCredentials(
         }
 
         /**
-         * For a journal in embedded databases. A version of Troupe that cannot replicate refuses to start with this URL; with
-         * {@code embedded} it would found a second cluster.
+         * Returns the secrets for a journal in embedded databases. A version of Troupe that cannot replicate refuses to
+         * start with this URL; with {@code embedded} it would found a second cluster.
          *
          * @param members {@code host:port} of their logs
          */

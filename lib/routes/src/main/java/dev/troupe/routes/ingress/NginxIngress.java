@@ -222,7 +222,7 @@ public final class NginxIngress {
         return invalidPaths;
     }
 
-    /** Null unless this Ingress takes some requests of another one. */
+    /** Returns which requests this Ingress takes from another one, or null if it is no canary. */
     public Canary.@Nullable Condition canary() {
         return canary;
     }
@@ -239,7 +239,7 @@ public final class NginxIngress {
                 : null;
     }
 
-    /** @param path as the Ingress has it; {@code /} for its default backend */
+    /** Returns the filters for a path as the Ingress has it, or for its default backend if the path is {@code /}. */
     public List<RouteFilter> filters(String path) {
         if (!applies()) {
             return List.of();
