@@ -231,7 +231,7 @@
 
 - name: a pod's volumes are reverted separately
   simulator: volumes
-  file: storage-actor/src/main/java/dev/troupe/storage/operation/OperationUnit.java
+  file: storage-actor/src/main/java/dev/troupe/storage/operation/OperationGroup.java
   right: "!snapshot(other).isEmpty()"
   wrong: "false"
   breaks: "a pod's volumes show one instant"
@@ -239,7 +239,7 @@
 
 - name: a pod's volumes are copied separately
   simulator: volumes
-  file: storage-actor/src/main/java/dev/troupe/storage/plan/CopyUnit.java
+  file: storage-actor/src/main/java/dev/troupe/storage/plan/CopyGroup.java
   right: "group.size() > 1"
   wrong: "false"
   breaks: "a pod's volumes show one instant"

@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 /** A watch as a client sees it: the events received so far. */
 public final class Watching implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final InputStream stream;
     private final List<Event> events = new CopyOnWriteArrayList<>();
@@ -96,7 +96,7 @@ public final class Watching implements AutoCloseable {
         Awaitility.await(what)
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .until(() -> events.stream().anyMatch(condition));
         return events.stream().filter(condition).findFirst().orElseThrow();
     }
@@ -106,7 +106,7 @@ public final class Watching implements AutoCloseable {
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .untilAsserted(() -> assertThat(briefs()).containsExactly(expected));
     }
 
@@ -114,7 +114,7 @@ public final class Watching implements AutoCloseable {
         Awaitility.await()
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .until(() -> ended);
     }
 

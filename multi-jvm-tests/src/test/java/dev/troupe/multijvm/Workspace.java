@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** The namespace that the JUnit library gives a test, with common steps of tests. */
 public final class Workspace {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Api api;
     private final Kubectl kubectl;
@@ -83,7 +83,7 @@ public final class Workspace {
     /** Waits until the object of the core group fulfils the condition, and returns it. */
     public JsonNode awaitObject(String resource, Predicate<JsonNode> condition) {
         return await().atMost(TIMEOUT)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .pollDelay(Duration.ZERO)
                 .until(() -> get(resource).json(), condition);
     }
@@ -113,7 +113,7 @@ public final class Workspace {
     /** Waits for an event about the object whose message contains this text, and returns the event. */
     public JsonNode awaitEvent(String name, String reason, String messagePart) {
         await().atMost(TIMEOUT)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .pollDelay(Duration.ZERO)
                 .untilAsserted(() -> assertThat(events(name))
                         .extracting(event -> event.path("reason").asText() + ": "

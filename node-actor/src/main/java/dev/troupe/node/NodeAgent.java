@@ -221,7 +221,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
             case Synced synced -> pods().synced();
             case PodChanged(var change) -> podChanged(change);
             case ReferenceChanged(var key) -> pods().referenceChanged(key);
-            case AssignmentChanged(var uid) -> workers.tell(uid, new PodWorker.LookAgain());
+            case AssignmentChanged(var uid) -> workers.tell(uid, new PodWorker.Recheck());
             case FromRuntime(var event) -> on(event);
             case FromWorker(var report) -> pods().workerReported(report);
             case Relist relist -> relist();
@@ -341,7 +341,7 @@ public final class NodeAgent extends AbstractBehavior<NodeAgent.Command> {
     private void relisted(RuntimeListing listing) {
         updateQosGroups();
         pods().relisted(listing);
-        started().dependencies().lookAfterLogs().accept(listing);
+        started().dependencies().maintainLogs().accept(listing);
     }
 
     private Behavior<Command> workerFailed(ChildFailed signal) {

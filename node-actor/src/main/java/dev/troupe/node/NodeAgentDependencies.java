@@ -31,14 +31,14 @@ import java.util.function.Consumer;
  * @param pods the dependencies of the workers
  * @param fence decides whether exclusive pods may run
  * @param qosGroups to be updated when the node's pods have changed
- * @param lookAfterLogs rotates and links the logs of the listed containers, and returns at once
+ * @param maintainLogs rotates and links the logs of the listed containers, and returns at once
  */
 record NodeAgentDependencies(
         NodeContext node,
         PodWorkerDependencies pods,
         ExclusivePodFence fence,
         QosGroupUpdater qosGroups,
-        Consumer<RuntimeListing> lookAfterLogs) {
+        Consumer<RuntimeListing> maintainLogs) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -111,7 +111,7 @@ record NodeAgentDependencies(
         new LogLinks(settings.paths()).createFolder();
         LogRotation rotation = new LogRotation(parts.runtime(), settings.logMaxBytes(), settings.logMaxFiles());
         return listing -> parts.blocking()
-                .execute(() -> listing.lookAfterLogs(
+                .execute(() -> listing.maintainLogs(
                         rotation, settings.paths(), parts.clock().instant()));
     }
 

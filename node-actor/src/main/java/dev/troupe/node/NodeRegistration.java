@@ -57,7 +57,7 @@ final class NodeRegistration extends AbstractBehavior<NodeRegistration.Command> 
     /** As a kubelet: the node must return soon after an outage of the API. */
     private static final BackOff RETRIES = new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(7));
 
-    /** However often a plugin changes its devices, the node looks at them once in this time. */
+    /** However often a plugin changes its devices, the node checks them once in this time. */
     private static final Duration RESOURCES_PAUSE = Duration.ofSeconds(1);
 
     /** How often a node that awaits a network plugin asks the runtime. */

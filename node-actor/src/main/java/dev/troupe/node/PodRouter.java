@@ -178,7 +178,7 @@ final class PodRouter {
         uids.addAll(lastListing.keySet());
         for (String uid : uids) {
             if (!seen.getOrDefault(uid, Set.of()).equals(lastListing.getOrDefault(uid, Set.of()))) {
-                workers.tell(uid, new PodWorker.LookAgain());
+                workers.tell(uid, new PodWorker.Recheck());
             }
             if (synced && seen.containsKey(uid)) {
                 removeIfOrphan(uid);

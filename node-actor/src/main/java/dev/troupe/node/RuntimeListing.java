@@ -57,7 +57,7 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
     }
 
     /** Rotates logs that have become too large, and updates the links to all logs. Blocks briefly. */
-    void lookAfterLogs(LogRotation rotation, PodPaths paths, Instant now) {
+    void maintainLogs(LogRotation rotation, PodPaths paths, Instant now) {
         new LogLinks(paths)
                 .update(containers.stream().map(RuntimeListing::instance).toList());
         for (ContainerSummary container : containers) {

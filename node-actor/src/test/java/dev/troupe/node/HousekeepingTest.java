@@ -44,7 +44,7 @@ class HousekeepingTest {
     };
 
     /** How often the agent checks the disks. */
-    private static final Duration LOOK = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     /** A reserve that no disk has free. */
     private static final long FULL = Long.MAX_VALUE / 2;
@@ -125,16 +125,20 @@ class HousekeepingTest {
         harness.awaitPhase("web", "Running");
         pull(1, 7);
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 8);
         assertThat(images()).hasSize(8);
 
         pull(8, 8);
-        harness.passTimeUntil(Duration.ofMinutes(5), LOOK, () -> images().size() <= 8);
+        harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> images().size() <= 8);
 
         assertThat(images()).contains("i9:1").hasSize(8);
         assertThat(told("EvictionThresholdMet")).isTrue();
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 8);
     }
 
     @Test
@@ -145,7 +149,9 @@ class HousekeepingTest {
         });
         pull(1, 9);
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 8);
         assertThat(told("EvictionThresholdMet")).isFalse();
         assertThat(hasDiskPressure()).isFalse();
     }
@@ -160,7 +166,7 @@ class HousekeepingTest {
         });
         pull(1, 9);
         harness.reserveBytes.set(FULL);
-        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> told("EvictionThresholdMet"));
+        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, () -> told("EvictionThresholdMet"));
         assertThat(hadReported).startsWith(false, false);
     }
 
@@ -183,11 +189,11 @@ class HousekeepingTest {
         List<List<String>> left = imagesWhenSnapshotsGo();
         harness.reserveBytes.set(FULL);
 
-        harness.passTimeUntil(Duration.ofMinutes(3), LOOK, () -> images().size() < 3);
+        harness.passTimeUntil(Duration.ofMinutes(3), POLL_INTERVAL, () -> images().size() < 3);
         assertThat(images()).containsExactly(name(1), "i9:1");
         assertThat(left).isEmpty();
 
-        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> !left.isEmpty());
+        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, () -> !left.isEmpty());
         assertThat(left).containsOnly(List.of("i9:1"));
         assertThat(harness.events.messages("LoadedImageRemoved"))
                 .singleElement()
@@ -201,7 +207,7 @@ class HousekeepingTest {
         List<List<String>> left = imagesWhenSnapshotsGo();
         pull(1, 9);
         harness.reserveBytes.set(FULL);
-        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> !left.isEmpty());
+        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, () -> !left.isEmpty());
         assertThat(left).containsOnly(List.of());
     }
 
@@ -217,7 +223,7 @@ class HousekeepingTest {
             givenWay.set(true);
             return Outcome.DONE;
         });
-        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, givenWay::get);
+        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, givenWay::get);
         assertThat(givenWay).isTrue();
     }
 
@@ -225,7 +231,9 @@ class HousekeepingTest {
     void aCopyThatCannotFitCostsNoImage() throws Exception {
         pull(1, 2);
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 2);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 2);
         harness.clock.advance(Duration.ofMinutes(3));
         harness.settle();
         assertThatIOException().isThrownBy(() -> harness.disk.requireRoom(FULL));
@@ -239,9 +247,9 @@ class HousekeepingTest {
         }
         await().until(() -> images().size() == 9);
 
-        harness.passTimeUntil(Duration.ofMinutes(2), LOOK, this::hasDiskPressure);
+        harness.passTimeUntil(Duration.ofMinutes(2), POLL_INTERVAL, this::hasDiskPressure);
         assertThat(images()).hasSize(9);
-        harness.passTimeUntil(Duration.ofMinutes(12), LOOK, () -> told("ImageGCFailed"));
+        harness.passTimeUntil(Duration.ofMinutes(12), POLL_INTERVAL, () -> told("ImageGCFailed"));
         assertThat(told("FreeDiskSpaceFailed")).isTrue();
         assertThat(told("NodeHasDiskPressure")).isTrue();
     }
@@ -256,17 +264,19 @@ class HousekeepingTest {
         }
         await().until(() -> images().size() == 8);
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 8);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 8);
         harness.clock.advance(Duration.ofMinutes(2)); // Younger images stay.
         harness.settle();
         create("web-9", "i9:1", 9);
         harness.awaitPhase("web-9", "Running");
         await().until(() -> images().size() == 9);
 
-        harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> told("Evicted"));
+        harness.passTimeUntil(Duration.ofMinutes(2), POLL_INTERVAL, () -> told("Evicted"));
         harness.passTimeUntil(
                 Duration.ofSeconds(10), () -> harness.containers().size() == 8 && harness.volumes.mounted.size() == 8);
-        harness.passTimeUntil(Duration.ofMinutes(2), LOOK, () -> images().size() == 8);
+        harness.passTimeUntil(Duration.ofMinutes(2), POLL_INTERVAL, () -> images().size() == 8);
         JsonNode evicted = harness.status("web-1");
         assertThat(evicted.path("phase").asText()).isEqualTo("Failed");
         assertThat(evicted.path("reason").asText()).isEqualTo("Evicted");
@@ -280,7 +290,7 @@ class HousekeepingTest {
         assertThat(harness.status("late").path("message").asText())
                 .isEqualTo("Pod was rejected: The node had condition: [DiskPressure]. ");
         harness.clock.advance(Duration.ofMinutes(5));
-        harness.passTimeUntil(Duration.ofMinutes(1), LOOK, () -> !hasDiskPressure());
+        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, () -> !hasDiskPressure());
         for (int i = 2; i <= 9; i++) {
             assertThat(harness.status("web-" + i).path("phase").asText()).isEqualTo("Running");
         }
@@ -290,7 +300,9 @@ class HousekeepingTest {
     void writesTheNodeOnlyWhenImagesHaveChanged() throws Exception {
         pull(1, 2);
         harness.passTimeUntil(
-                Duration.ofMinutes(1), LOOK, () -> node().path("images").size() == 2);
+                Duration.ofMinutes(1),
+                POLL_INTERVAL,
+                () -> node().path("images").size() == 2);
         harness.settle();
         long before = harness.cluster.head();
 

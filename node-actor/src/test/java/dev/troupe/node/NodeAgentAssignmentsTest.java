@@ -108,9 +108,9 @@ class NodeAgentAssignmentsTest {
     @Test
     void aFloodOfChangesCausesFewLooksAndTheLastOneCounts() throws Exception {
         await().until(node.ready::isDone);
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         node.runtimeFaults.replace("status", _ -> {
-            looks.incrementAndGet();
+            polls.incrementAndGet();
             return node.runtime.status();
         });
         for (int i = 0; i < 1000; i++) {
@@ -129,7 +129,7 @@ class NodeAgentAssignmentsTest {
                         .asText()
                         .equals("2"));
 
-        assertThat(looks.get()).isLessThan(20);
+        assertThat(polls.get()).isLessThan(20);
     }
 
     @Test

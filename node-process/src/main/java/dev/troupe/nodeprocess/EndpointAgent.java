@@ -6,7 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.host.process.Subprocess;
-import dev.troupe.nodeprocess.settings.EndpointOrder;
+import dev.troupe.nodeprocess.settings.EndpointRequest;
 import dev.troupe.nodeprocess.settings.EndpointSettings;
 import dev.troupe.nodeprocess.settings.NodeConfig;
 import dev.troupe.nodeprocess.settings.NodeFile;
@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes an {@link EndpointOrder} on a control node: writes {@code node.conf}, restarts the node in its turn, and then changes
+ * Executes an {@link EndpointRequest} on a control node: writes {@code node.conf}, restarts the node in its turn, and then changes
  * {@code admin.conf}.
  *
  * @param running the settings with which the node has started
@@ -56,7 +56,7 @@ record EndpointAgent(
     private static final Logger LOG = LoggerFactory.getLogger(EndpointAgent.class);
     private static final FailureLog FAILURES = new FailureLog(LOG, COMPONENT);
     private static final Set<String> OPEN =
-            Set.of(EndpointOrder.ORDERED, EndpointOrder.WRITTEN, EndpointOrder.NEXT_START);
+            Set.of(EndpointRequest.REQUESTED, EndpointRequest.WRITTEN, EndpointRequest.NEXT_START);
     private static final Executor AFTER_A_PAUSE =
             CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS, Thread::startVirtualThread);
 
@@ -81,7 +81,7 @@ record EndpointAgent(
                     return;
                 }
             } catch (RuntimeException e) {
-                FAILURES.warn("follow", EndpointOrder.CONFIG_MAP, e);
+                FAILURES.warn("follow", EndpointRequest.CONFIG_MAP, e);
             }
             start(end);
         });
@@ -96,57 +96,57 @@ record EndpointAgent(
         return open().map(this::execute).orElse(false);
     }
 
-    /** A restoration may bring an order back that a later one has replaced. Nodes of a local cluster have no such settings. */
+    /** A restoration may bring a request back that a later one has replaced. Nodes of a local cluster have no such settings. */
     private Optional<StoredObject> open() {
-        return feed.find(EndpointOrder.CONFIG_MAP).filter(map -> {
-            EndpointOrder order = EndpointOrder.of(map.tree());
-            return OPEN.contains(order.states().getOrDefault(name(), ""))
-                    && order.revision() >= Era.start(feed.head())
+        return feed.find(EndpointRequest.CONFIG_MAP).filter(map -> {
+            EndpointRequest request = EndpointRequest.of(map.tree());
+            return OPEN.contains(request.states().getOrDefault(name(), ""))
+                    && request.revision() >= Era.start(feed.head())
                     && Files.exists(file("node.conf"));
         });
     }
 
     private boolean execute(StoredObject map) {
-        EndpointOrder order = EndpointOrder.of(map.tree());
+        EndpointRequest request = EndpointRequest.of(map.tree());
         try {
-            String state = changeFiles(order);
-            boolean restarts = state.equals(EndpointOrder.WRITTEN) && mayRestart(order);
-            report(map, order.with(name(), state, restarts));
+            String state = changeFiles(request);
+            boolean restarts = state.equals(EndpointRequest.WRITTEN) && mayRestart(request);
+            report(map, request.with(name(), state, restarts));
             if (restarts) {
-                LOG.info("this node restarts to serve the endpoint {}", order.endpoint());
+                LOG.info("this node restarts to serve the endpoint {}", request.endpoint());
                 restart.orElseThrow().begin();
             }
             return restarts;
         } catch (IOException | IllegalArgumentException | ConfigException | UncheckedIOException e) {
-            LOG.warn("this node does not take the endpoint {}: {}", order.endpoint(), Failures.text(e));
-            report(map, order.with(name(), Failures.text(e), false));
+            LOG.warn("this node does not take the endpoint {}: {}", request.endpoint(), Failures.text(e));
+            report(map, request.with(name(), Failures.text(e), false));
             return false;
         }
     }
 
     /** Returns the node's next state. Settings with which it could not start are refused here. */
-    private String changeFiles(EndpointOrder order) throws IOException {
+    private String changeFiles(EndpointRequest request) throws IOException {
         Path file = file("node.conf");
         EndpointSettings stored = new EndpointSettings(NodeFile.checkedSettings(file, _ -> {}));
-        if (!stored.follow(order)) {
+        if (!stored.follow(request)) {
             boolean isKnown = stored.present().stream()
-                    .allMatch(own -> order.replaces().contains(own)
-                            || own.equals(order.endpoint())
-                            || own.equals(order.shared()));
-            if (!isKnown || !EndpointOrder.ORDERED.equals(order.states().get(name()))) {
+                    .allMatch(own -> request.replaces().contains(own)
+                            || own.equals(request.endpoint())
+                            || own.equals(request.shared()));
+            if (!isKnown || !EndpointRequest.REQUESTED.equals(request.states().get(name()))) {
                 throw new IOException(file + " has a setting of its own, " + stored.present()
                         + ". To replace it, run troupe change-endpoint on that node");
             }
-            SettingsFile.change(file, stored.wanted(order));
+            SettingsFile.change(file, stored.wanted(request));
         }
-        if (!running.follow(order)) {
-            return restart.isPresent() ? EndpointOrder.WRITTEN : EndpointOrder.NEXT_START;
+        if (!running.follow(request)) {
+            return restart.isPresent() ? EndpointRequest.WRITTEN : EndpointRequest.NEXT_START;
         }
-        running.moveKubeconfig(file("admin.conf"), order);
-        return EndpointOrder.DONE;
+        running.moveKubeconfig(file("admin.conf"), request);
+        return EndpointRequest.DONE;
     }
 
-    private boolean mayRestart(EndpointOrder order) {
+    private boolean mayRestart(EndpointRequest request) {
         List<NodeView> others = feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
                 .map(StoredObject::asNode)
                 .filter(node -> node.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL))
@@ -154,14 +154,14 @@ record EndpointAgent(
                 .toList();
         int away =
                 (int) others.stream().filter(node -> !node.status().isReady()).count();
-        return others.stream().noneMatch(node -> node.metadata().name().equals(order.turn()))
-                && EndpointOrder.allowsRestart(others.size() + 1, away)
+        return others.stream().noneMatch(node -> node.metadata().name().equals(request.turn()))
+                && EndpointRequest.allowsRestart(others.size() + 1, away)
                 && journal.get().map(members -> members.canSpare(name())).orElse(true);
     }
 
-    /** Fails if the order has changed, so only one node gets the turn. */
-    private void report(StoredObject map, EndpointOrder next) {
-        if (!next.equals(EndpointOrder.of(map.tree()))) {
+    /** Fails if the request has changed, so only one node gets the turn. */
+    private void report(StoredObject map, EndpointRequest next) {
+        if (!next.equals(EndpointRequest.of(map.tree()))) {
             byte[] patch = Json.write(next.configMap(Long.toString(map.revision())));
             WriteOptions options = WriteOptions.internal(COMPONENT, clock.instant());
             objects.write(new WriteRequest.Patch(map.key(), "", WriteRequest.PatchType.MERGE, patch, options))

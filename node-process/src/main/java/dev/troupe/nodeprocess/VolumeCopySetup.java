@@ -35,7 +35,7 @@ record VolumeCopySetup(
         VolumeTraffic traffic,
         Optional<VolumeArchive> archive,
         DiskBudget disk) {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIDYING = Duration.ofSeconds(15);
     private static final int MAX_OUTPUT_LENGTH = 200;
 
@@ -73,7 +73,9 @@ record VolumeCopySetup(
                         FeedFilter.of(Resources.VOLUME_COPIES).onNode(node),
                         0,
                         _ -> threads.execute(copies::reconcile));
-        system.scheduler().scheduleWithFixedDelay(LOOK, LOOK, copies::reconcile, system.executionContext());
+        system.scheduler()
+                .scheduleWithFixedDelay(
+                        RECONCILE_INTERVAL, RECONCILE_INTERVAL, copies::reconcile, system.executionContext());
         system.scheduler()
                 .scheduleWithFixedDelay(
                         TIDYING, TIDYING, () -> threads.execute(copies::tidy), system.executionContext());

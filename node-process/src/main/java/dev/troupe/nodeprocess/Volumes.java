@@ -61,7 +61,7 @@ final class Volumes {
     private static final Duration POOL_REPORTS = Duration.ofSeconds(3);
 
     /**
-     * Creates the manager of the volumes, and lets it look after local volumes while the node runs.
+     * Creates the manager of the volumes, and lets it reconcile local volumes while the node runs.
      *
      * @param claims its drivers register in the same folder as those of volumes
      * @param devices some device plugins do so too
@@ -102,7 +102,7 @@ final class Volumes {
         CopyPool pool = copies.pool(state, host.mounts());
         NodeVolumes volumes = new NodeVolumes(state, host, pool, images, csi, lookup, threads);
         copies.start(system, node.name(), state, pool, volumes, api, threads);
-        every(system, UPKEEP, threads, volumes::lookAfterVolumes);
+        every(system, UPKEEP, threads, volumes::reconcileVolumes);
         every(system, POOL_REPORTS, threads, volumes.poolReports());
         return volumes;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.nodeprocess.settings.EndpointOrder;
+import dev.troupe.nodeprocess.settings.EndpointRequest;
 import dev.troupe.nodeprocess.settings.EndpointSettings;
 import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.protocol.history.JournalMembers;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three control nodes without an endpoint are ordered to announce one. */
+/** Three control nodes without an endpoint are asked to announce one. */
 class EndpointAgentTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final String ENDPOINT = "127.0.0.90:6443";
@@ -41,7 +41,7 @@ class EndpointAgentTest {
     private Path root;
 
     @BeforeEach
-    void order() throws IOException {
+    void request() throws IOException {
         for (String name : NAMES) {
             Path etc = Files.createDirectory(root.resolve(name));
             Files.writeString(conf(name), """
@@ -57,8 +57,9 @@ class EndpointAgentTest {
             ready(name, "True");
             start(name);
         }
-        Map<String, String> states = NAMES.stream().collect(Collectors.toMap(name -> name, _ -> EndpointOrder.ORDERED));
-        ObjectNode map = new EndpointOrder(ENDPOINT, "127.0.0.90", cluster.head(), List.of("former:6443"), "", states)
+        Map<String, String> states =
+                NAMES.stream().collect(Collectors.toMap(name -> name, _ -> EndpointRequest.REQUESTED));
+        ObjectNode map = new EndpointRequest(ENDPOINT, "127.0.0.90", cluster.head(), List.of("former:6443"), "", states)
                 .configMap("");
         map.withObject("/metadata").put("namespace", "kube-system");
         cluster.create(map);
@@ -99,7 +100,7 @@ class EndpointAgentTest {
     }
 
     private Map<String, String> states() {
-        return EndpointOrder.of(cluster.existing(EndpointOrder.CONFIG_MAP).tree())
+        return EndpointRequest.of(cluster.existing(EndpointRequest.CONFIG_MAP).tree())
                 .states();
     }
 
@@ -117,12 +118,12 @@ class EndpointAgentTest {
         start("c");
         reconcile("c", "b", "a");
         assertThat(restarts).isEqualTo(NAMES);
-        assertThat(states().values()).containsOnly(EndpointOrder.DONE);
+        assertThat(states().values()).containsOnly(EndpointRequest.DONE);
         assertThat(root.resolve("a/admin.conf")).hasContent("server: https://" + ENDPOINT);
         assertThat(new EndpointSettings(NodeFile.settings(conf("b"))).present())
                 .containsExactly(ENDPOINT, "127.0.0.90");
 
-        cluster.remove(EndpointOrder.CONFIG_MAP);
+        cluster.remove(EndpointRequest.CONFIG_MAP);
         reconcile("a");
         assertThat(conf("a")).content().contains(ENDPOINT);
     }

@@ -90,7 +90,7 @@ class EntityRecoveryTest extends EntityFixture {
                                 .isEqualTo("first"));
     }
 
-    /** The object may exist: the entity has not looked. */
+    /** The object may exist: the entity has not checked. */
     @Test
     void afterARefusedCreateOfANameThatSeemedNewItStopsAndAnswersNothingElse() {
         written(ask(new WriteRequest.Create(KEY, configMap("first"), options())));

@@ -66,7 +66,7 @@ final class DeviceBinder {
     private final Map<String, Reservation> reservations = new LinkedHashMap<>();
     private final Map<ClaimPlacement.Entry, Instant> doubtful = new HashMap<>();
 
-    /** The pods to look at after the next change of a claim. */
+    /** The pods to check after the next change of a claim. */
     private final Map<ResourceKey, Set<String>> watchers = new HashMap<>();
 
     /** What it needs of the scheduler. */

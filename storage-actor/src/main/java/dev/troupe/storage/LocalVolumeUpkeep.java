@@ -97,10 +97,10 @@ final class LocalVolumeUpkeep {
     private void listCopies(LocalVolumeDeletions deletions) {
         try {
             List<Path> folders = copies.all();
-            Set<String> ordered =
+            Set<String> requested =
                     objects.copies(node).stream().map(copy -> copy.key().name()).collect(Collectors.toSet());
             for (Path folder : folders) {
-                if (!ordered.contains(String.valueOf(folder.getFileName()))) {
+                if (!requested.contains(String.valueOf(folder.getFileName()))) {
                     deletions.isUnordered(folder);
                 }
             }

@@ -40,7 +40,7 @@ final class MountedVolumes {
         }
     }
 
-    /** As {@link #add}, without a look at the path: it may be on a server that is gone. */
+    /** As {@link #add}, without checking the path: it may be on a server that is gone. */
     void addHostPath(String podUid, String volume, Path path) {
         places.put(new Key(podUid, volume), new Place(path, false));
     }

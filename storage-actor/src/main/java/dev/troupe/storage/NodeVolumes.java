@@ -326,11 +326,11 @@ public final class NodeVolumes implements VolumeManager {
     }
 
     /** Deletes the content of deleted PersistentVolumes, and changes the size of others. */
-    public void lookAfterVolumes() {
+    public void reconcileVolumes() {
         if (upkeeping.tryLock()) { // an earlier run may still wait for a driver
             try {
                 upkeep.run();
-                csi.lookAfterVolumes();
+                csi.reconcileVolumes();
             } finally {
                 upkeeping.unlock();
             }

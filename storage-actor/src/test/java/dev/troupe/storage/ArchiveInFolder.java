@@ -52,8 +52,8 @@ final class ArchiveInFolder implements VolumeArchive {
     }
 
     @Override
-    public List<Instant> find(List<VolumeCopy> unit) {
-        return Collections.nCopies(unit.size(), attempts.getLast());
+    public List<Instant> find(List<VolumeCopy> group) {
+        return Collections.nCopies(group.size(), attempts.getLast());
     }
 
     @Override

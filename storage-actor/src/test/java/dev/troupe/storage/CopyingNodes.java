@@ -39,7 +39,7 @@ import java.util.function.UnaryOperator;
 import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 
-/** Nodes with real volumes in one JVM, and the volume {@code pv} on the first. Tests write the orders that controllers would. */
+/** Nodes with real volumes in one JVM, and the volume {@code pv} on the first. Tests write the VolumeCopies that controllers would. */
 final class CopyingNodes implements AutoCloseable {
     static final ResourceKey VOLUME = ResourceKey.clusterScoped(Resources.PERSISTENT_VOLUMES, "pv");
 
@@ -148,7 +148,7 @@ final class CopyingNodes implements AutoCloseable {
         on(node).volumes().unmount(pod).toCompletableFuture().join();
     }
 
-    /** Creates an order with these further fields of its spec, and lets the node make one attempt. */
+    /** Creates a VolumeCopy with these further fields of its spec, and lets the node make one attempt. */
     VolumeCopy order(String name, VolumeCopy.Purpose purpose, String node, String spec) {
         ObjectNode draft = VolumeCopy.draft(name, purpose, node, "pv", "default/data", form);
         Json.child(draft, "spec").setAll((ObjectNode) Json.read(spec.replace('\'', '"')));
@@ -197,7 +197,7 @@ final class CopyingNodes implements AutoCloseable {
     }
 
     List<String> orphans(String node) {
-        on(node).volumes().lookAfterVolumes();
+        on(node).volumes().reconcileVolumes();
         return OrphanedVolume.of(cluster.find(ResourceKey.clusterScoped(Resources.NODES, node))
                         .orElseThrow()
                         .view())

@@ -208,20 +208,20 @@ class ITCsiFailures {
         failures.put("unstage", TIMEOUT);
         unmount();
         restart();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(volumes.mountedPods()).isEmpty();
         assertThat(volumes.volumesInUse()).hasSize(1);
 
         failures.clear();
         mount();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls)
                 .as("the next pod keeps it")
                 .containsExactly("stage", "publish", "unpublish", "unstage", "unstage", "stage", "publish");
         failures.put("unstage", REFUSED);
         unmount();
         failures.clear();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).endsWith("unpublish", "unstage", "unstage");
         assertThat(volumes.volumesInUse()).isEmpty();
     }

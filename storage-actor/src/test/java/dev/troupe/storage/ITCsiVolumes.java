@@ -187,7 +187,7 @@ class ITCsiVolumes {
         createVolume();
         mount("one");
         mount(pod("two", "\"csi\": {\"driver\": \"disk.example.com\"}"));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).noneMatch(call -> call.startsWith("expand"));
 
         cluster.edit(
@@ -196,12 +196,12 @@ class ITCsiVolumes {
         cluster.edit(CLAIM, tree -> tree.set("status", tree("""
             {"phase": "Bound", "allocatedResourceStatuses": {"storage": "NodeResizePending"}, "conditions": [
              {"type": "FileSystemResizePending", "status": "True"}, {"type": "Other", "status": "True"}]}""")));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).last().isEqualTo("expand vol-1 " + (2L << 30));
         assertThat(cluster.existing(CLAIM).tree().path("status"))
                 .hasToString("{\"phase\":\"Bound\",\"conditions\":[{\"type\":\"Other\",\"status\":\"True\"}],"
                         + "\"capacity\":{\"storage\":\"2Gi\"}}");
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).filteredOn(call -> call.startsWith("expand")).hasSize(1);
         unmount("one");
         unmount("two");
@@ -220,7 +220,7 @@ class ITCsiVolumes {
 
     private JsonNode request(String size) {
         cluster.edit(CLAIM, tree -> tree.withObject("/spec/resources/requests").put("storage", size));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         return cluster.existing(CLAIM).tree().path("status");
     }
 
@@ -234,7 +234,7 @@ class ITCsiVolumes {
         assertThat(status.at(state).asText()).isEqualTo("NodeResizeInfeasible");
         assertThat(status.path("conditions").toString()).contains("NodeResizeError", "too large");
         calls.clear();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).as("it is the resizer's turn").isEmpty();
 
         assertThat(resize("5Gi").at(state).asText()).isEqualTo("NodeResizeInProgress");
@@ -272,11 +272,11 @@ class ITCsiVolumes {
         restart();
 
         broken = "a";
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).as("a failure does not end the round").containsExactly("expand b " + (2L << 30));
         broken = "";
-        volumes.lookAfterVolumes();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
+        volumes.reconcileVolumes();
         assertThat(calls).containsExactly("expand b " + (2L << 30), "expand a " + (2L << 30));
         names.forEach(this::unmount);
     }

@@ -96,7 +96,7 @@ class ITDatabaseCopies {
                 "" + copy.contentTime().orElseThrow().toEpochMilli());
     }
 
-    private Path look(VolumeCopy copy) throws IOException {
+    private Path contentOf(VolumeCopy copy) throws IOException {
         Path target = Files.createDirectory(folder.resolve("look-" + copy.name()));
         new LoopImages().mount(file(copy), target);
         return target;
@@ -104,7 +104,7 @@ class ITDatabaseCopies {
 
     @ParameterizedTest
     @CsvSource({"SNAPSHOT,n1,true", "SNAPSHOT,n1,false", "STANDBY,n2,true"})
-    void aUnitShowsOneInstantOfAProgramThatWritesToBothVolumes(Purpose purpose, String node, boolean isPooled)
+    void aGroupShowsOneInstantOfAProgramThatWritesToBothVolumes(Purpose purpose, String node, boolean isPooled)
             throws Exception {
         start(isPooled);
         Path log = addLog(true);
@@ -129,8 +129,8 @@ class ITDatabaseCopies {
         }
 
         assertThat(nodes.copy("pv").contentTime()).isEqualTo(nodes.copy("log").contentTime());
-        long rows = Files.size(look(nodes.copy("pv")).resolve("rows"));
-        assertThat(Files.size(look(nodes.copy("log")).resolve("rows"))).isBetween(rows, rows + 1);
+        long rows = Files.size(contentOf(nodes.copy("pv")).resolve("rows"));
+        assertThat(Files.size(contentOf(nodes.copy("log")).resolve("rows"))).isBetween(rows, rows + 1);
         assertThat(commands).isEqualTo(purpose == Purpose.STANDBY ? List.of() : List.of("--freeze", "--unfreeze"));
     }
 
@@ -169,7 +169,7 @@ class ITDatabaseCopies {
     }
 
     @Test
-    void aUnitWhoseUpdateIsCutKeepsItsLastInstant() throws IOException {
+    void aGroupWhoseUpdateIsCutKeepsItsLastInstant() throws IOException {
         start(true);
         Path log = addLog(true);
         orderMember("pv", Purpose.STANDBY, "n2", 10);
@@ -182,12 +182,12 @@ class ITDatabaseCopies {
         for (String name : List.of("pv", "log")) {
             nodes.cluster.edit(VolumeCopy.key(name), tree -> tree.putObject("status"));
             assertThat(nodes.attempt(name).contentTime()).isEqualTo(first);
-            assertThat(look(nodes.copy(name))).isEmptyDirectory();
+            assertThat(contentOf(nodes.copy(name))).isEmptyDirectory();
         }
     }
 
     @Test
-    void aUnitIsCompletedAfterACrashBetweenItsMembers() throws IOException {
+    void aGroupIsCompletedAfterACrashBetweenItsMembers() throws IOException {
         start(true);
         addLog(true);
         orderMember("pv", Purpose.STANDBY, "n2", 10);
@@ -329,7 +329,7 @@ class ITDatabaseCopies {
             write(nodes.mount("n1", pod).resolve("later"), 10);
         });
         assertThat(data.resolve("rows")).hasBinaryContent(rows);
-        assertThat(look(nodes.copy("snapshot")).resolve("rows")).hasBinaryContent(rows);
+        assertThat(contentOf(nodes.copy("snapshot")).resolve("rows")).hasBinaryContent(rows);
     }
 
     @Test

@@ -82,7 +82,7 @@ class ITDirectIo {
     }
 
     private List<String> warnings() {
-        nodes.on("n1").volumes().lookAfterVolumes();
+        nodes.on("n1").volumes().reconcileVolumes();
         return nodes.events.messages("VolumeWithoutDirectIO");
     }
 

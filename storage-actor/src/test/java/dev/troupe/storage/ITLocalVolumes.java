@@ -148,7 +148,7 @@ class ITLocalVolumes {
         cluster.edit(
                 ResourceKey.clusterScoped("persistentvolumes", "pv"),
                 tree -> ((ObjectNode) tree.at("/spec/capacity")).put("storage", "48Mi"));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         unmount("first");
         restart();
         assertThat(mount("second").resolve("fits")).hasSize(8 * MEBIBYTE);
@@ -157,7 +157,7 @@ class ITLocalVolumes {
         Volumes.notify(cluster, "pv", VolumeDeletion.RECLAIMED);
         cluster.erase(ResourceKey.clusterScoped("persistentvolumes", "pv"));
         unmount("second");
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(folder.resolve("volumes")).isEmptyDirectory();
         assertThat(folder.resolve("volume-images")).isEmptyDirectory();
     }
@@ -195,7 +195,7 @@ class ITLocalVolumes {
         unmount("first");
         assertThat(path.resolve("note")).hasContent("kept");
         restart();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(path.resolve("note")).hasContent("kept");
         unmount("second");
         assertThat(path).isEmptyDirectory();
@@ -216,7 +216,7 @@ class ITLocalVolumes {
             assertThat(mount("second").resolve("note")).hasContent("kept");
             cluster.erase(ResourceKey.clusterScoped("persistentvolumes", "pv"));
             unmount("second");
-            volumes.lookAfterVolumes();
+            volumes.reconcileVolumes();
             Path again = Files.createDirectory(folder.resolve("volumes/again"));
             images.mountDevice(device, again, "ext4");
             assertThat(again.resolve("note"))
@@ -250,10 +250,10 @@ class ITLocalVolumes {
         Files.writeString(note, "precious");
         unmount("first");
         cluster.edit(volume, tree -> ((ObjectNode) tree.path("spec")).put("persistentVolumeReclaimPolicy", "Retain"));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         cluster.erase(volume);
         restart();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(note).hasContent("precious");
     }
 
@@ -337,13 +337,13 @@ class ITLocalVolumes {
         cluster.edit(claim, tree -> tree.withObject("/status/capacity").put("storage", "8Mi"));
         try {
             mount("first");
-            volumes.lookAfterVolumes();
+            volumes.reconcileVolumes();
             assertThat(grown).isEmpty();
             cluster.edit(
                     claim,
                     tree -> tree.withObject("/status/allocatedResourceStatuses").put("storage", "NodeResizePending"));
-            volumes.lookAfterVolumes();
-            volumes.lookAfterVolumes();
+            volumes.reconcileVolumes();
+            volumes.reconcileVolumes();
             assertThat(grown).containsExactly(device);
             assertThat(cluster.existing(claim)
                             .tree()
@@ -381,8 +381,8 @@ class ITLocalVolumes {
         cluster.edit(
                 ResourceKey.clusterScoped("persistentvolumes", "pv"),
                 tree -> ((ObjectNode) tree.at("/spec/capacity")).put("storage", "16Mi"));
-        volumes.lookAfterVolumes();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
+        volumes.reconcileVolumes();
         assertThat(events.messages("VolumeResizeFailed"))
                 .containsExactly("NodeExpandVolume failed for volume \"pv\" : not permitted");
         assertThat(cluster.existing(claim).tree().at("/status/capacity/storage").asText())
@@ -390,7 +390,7 @@ class ITLocalVolumes {
         unmount("first");
         restart();
         mount("second");
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(cluster.existing(claim).tree().at("/status/capacity/storage").asText())
                 .isEqualTo("16Mi");
         assertThat(events.messages("FileSystemResizeSuccessful")).hasSize(1);

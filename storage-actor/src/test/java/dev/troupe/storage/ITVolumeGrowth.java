@@ -236,7 +236,7 @@ class ITVolumeGrowth {
         isToolBroken = true;
         remount("32Mi");
         clock.advance(Duration.ofMinutes(20));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertClaim("8Mi", "broken");
         assertThat(note).hasContent("kept");
         assertThat(attempts).isEqualTo(1);
@@ -257,7 +257,7 @@ class ITVolumeGrowth {
         request("32Mi");
         assertThat(mount().resolve("note")).hasContent("kept");
         clock.advance(Duration.ofMinutes(20));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertClaim("8Mi", "e2fsck ended with exit code 4");
     }
 
@@ -295,13 +295,13 @@ class ITVolumeGrowth {
         remount("32Mi");
         for (int round = 0; round < 14; round++) {
             clock.advance(Duration.ofSeconds(30));
-            volumes.lookAfterVolumes();
+            volumes.reconcileVolumes();
         }
         assertThat(attempts).as("after 0, 1, 3 and 7 minutes").isEqualTo(4);
         assertClaim("8Mi", "broken");
         isToolBroken = false;
         clock.advance(Duration.ofMinutes(8));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertClaim("32Mi", "");
     }
 
@@ -319,7 +319,7 @@ class ITVolumeGrowth {
         String device = mount().toString();
         assertThat(Subprocess.output("blockdev", "--getsize64", device)).isEqualToIgnoringWhitespace("2097152");
         request("2097153");
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(Subprocess.output("blockdev", "--getsize64", device)).isEqualToIgnoringWhitespace("3145728");
         assertClaim("2097153", "");
     }

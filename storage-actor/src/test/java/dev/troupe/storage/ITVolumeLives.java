@@ -129,7 +129,7 @@ class ITVolumeLives {
         for (String uid : List.copyOf(volumes.mountedPods())) {
             volumes.unmount(uid).toCompletableFuture().join();
         }
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         LinuxMounts mounts = new LinuxMounts();
         mounts.unmount(folder.resolve("volumes")); // shared by all volumes while the node exists
         assertThat(mountsOfFolder()).as("seed %d", seed).isEmpty();

@@ -141,7 +141,7 @@ class LocalVolumeDeletionsTest {
     @Test
     void aNodeThatWasAwayDeletesTheContentOfADeletedClaim() {
         deleteClaimAndAwaitTheVolumesEnd();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertIsDeleted();
     }
 
@@ -150,15 +150,15 @@ class LocalVolumeDeletionsTest {
         retain();
         cluster.delete(VOLUME);
         deleteClaimAndAwaitTheVolumesEnd();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertIsOrphaned();
     }
 
     @Test
     void aRestoreKeepsNewerContentAndItsUndoBringsItBack() {
         restoreToTheBeginning();
-        volumes.lookAfterVolumes();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
+        volumes.reconcileVolumes();
         assertIsOrphaned();
         assertThat(folder)
                 .as("what older versions delete by")
@@ -166,7 +166,7 @@ class LocalVolumeDeletionsTest {
                         file.endsWith("volume-policies/pv") && file.toFile().length() == 0);
 
         createVolume();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(OrphanedVolume.of(node())).isEmpty();
         assertThat(mount().resolve("orders")).hasContent("precious");
     }
@@ -174,14 +174,14 @@ class LocalVolumeDeletionsTest {
     @Test
     void aRestoreOfAReleasedVolumeKeepsContentThatWasSavedLater() {
         retain();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
 
         restoreToTheBeginning();
         createVolume();
         cluster.edit(VOLUME, tree -> Json.child(tree, "status").put("phase", "Released"));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         deleteClaimAndAwaitTheVolumesEnd();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
 
         assertIsOrphaned();
     }
@@ -191,13 +191,13 @@ class LocalVolumeDeletionsTest {
         mount();
         cluster.delete(VOLUME);
         Volumes.notify(cluster, "pv", VolumeDeletion.RECLAIMED);
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         removeVolume();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(orders).hasContent("precious");
 
         unmount();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertIsDeleted();
     }
 
@@ -205,13 +205,13 @@ class LocalVolumeDeletionsTest {
     void anAdministratorRemovesOnlyContentWithoutAVolume() {
         retain();
         Volumes.notify(cluster, "pv", VolumeDeletion.REQUESTED);
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         removeVolume();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertIsOrphaned();
 
         Volumes.notify(cluster, "pv", VolumeDeletion.REQUESTED);
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertIsDeleted();
     }
 
@@ -246,7 +246,7 @@ class LocalVolumeDeletionsTest {
         startBinder();
         awaitRecord();
         Files.move(folder.resolve("volumes"), elsewhere.resolve("volumes"));
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(VolumeContent.reportedBy(node())).isEmpty();
         assertIsRefused(_ -> {});
 
@@ -265,9 +265,9 @@ class LocalVolumeDeletionsTest {
         restoreToTheBeginning();
         createVolume();
         startBinder();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         awaitRecord();
-        volumes.lookAfterVolumes();
+        volumes.reconcileVolumes();
         assertThat(VolumeContent.reportedBy(node())).isEmpty();
     }
 
@@ -306,7 +306,7 @@ class LocalVolumeDeletionsTest {
         try {
             removeVolume();
             for (int warnings : List.of(0, 1, 1)) {
-                volumes.lookAfterVolumes();
+                volumes.reconcileVolumes();
                 assertThat(lines)
                         .filteredOn(line -> line.contains("its content stays in " + folder))
                         .hasSize(warnings);

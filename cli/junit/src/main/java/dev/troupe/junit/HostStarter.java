@@ -24,7 +24,7 @@ final class HostStarter {
     private static final Path TMP = Path.of("/tmp");
     private static final Path VAR_TMP = Path.of("/var/tmp");
     private static final int MAX_TEMPORARY_BYTES = 60;
-    private static final long LOOK_MILLIS = 10;
+    private static final long POLL_MILLIS = 10;
     private static final long START_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final ClusterWish wish;
@@ -141,7 +141,7 @@ final class HostStarter {
                     .start();
             long begin = System.nanoTime();
             while (!joins(socket(directory))) {
-                if (host.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_NANOS) {
+                if (host.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_NANOS) {
                     TroupeProgram.delete(directory);
                     throw new ClusterException(noStart(new String(said.readAllBytes(), StandardCharsets.UTF_8)));
                 }

@@ -54,8 +54,8 @@ public final class BackupTrial {
         return restored.stream()
                 .filter(object -> object.key().resource().equals(Resources.VOLUME_COPIES))
                 .map(object -> new VolumeCopy(object.view()))
-                .filter(order -> order.purpose() == VolumeCopy.Purpose.BACKUP && order.follows())
-                .filter(order -> !latest.containsKey(order.volume()))
+                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.BACKUP && copy.follows())
+                .filter(copy -> !latest.containsKey(copy.volume()))
                 .map(VolumeCopy::claim)
                 .toList();
     }

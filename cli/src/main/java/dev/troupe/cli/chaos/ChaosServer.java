@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /** The work of {@code troupe chaos serve}: runs the scenarios in the API, one at a time. */
 public final class ChaosServer {
-    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
     /** How often the last status is tried when this process should end. */
     private static final int LAST_TRIES = 100;
@@ -62,12 +62,12 @@ public final class ChaosServer {
     private void serve(ChaosRunApi api, ClusterUnderChaos cluster) throws InterruptedException {
         while (!api.install()) {
             say.accept("the API does not answer");
-            if (isEndingWithin(LOOK_EVERY_MILLIS)) {
+            if (isEndingWithin(POLL_MILLIS)) {
                 return;
             }
         }
         say.accept("waiting for objects of the kind ChaosRun; Ctrl-C ends this");
-        while (!isEndingWithin(LOOK_EVERY_MILLIS)) {
+        while (!isEndingWithin(POLL_MILLIS)) {
             try {
                 Optional<ChaosRunObject> next = api.list().flatMap(ChaosRunObject::next);
                 if (next.isPresent()) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Shows a run's progress in its object, and ends the run when somebody stops or deletes the object. */
 final class RunAttendant extends Worker {
-    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
     private final ChaosRunApi api;
     private final ChaosRunObject object;
@@ -43,6 +43,6 @@ final class RunAttendant extends Worker {
         if (over.size() > shown && api.write(object, ChaosRunStatus.running(start, over))) {
             shown = over.size();
         }
-        breathe(LOOK_EVERY_MILLIS);
+        breathe(POLL_MILLIS);
     }
 }

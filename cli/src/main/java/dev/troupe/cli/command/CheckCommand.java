@@ -74,7 +74,7 @@ public final class CheckCommand implements Callable<Integer> {
             print(new Report(
                     Benchmark.EDITION,
                     node,
-                    Benchmark.look(new NodeUnderCheck(
+                    Benchmark.check(new NodeUnderCheck(
                             node, file, settings, serves ? kubeconfig : null, administrator, stranger))));
         }
         return 0;

@@ -22,7 +22,7 @@ public final class ImageMakeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path busybox = HostPrograms.look("busybox")
+        Path busybox = HostPrograms.search("busybox")
                 .orElseThrow(
                         () -> new IllegalStateException("no busybox on this host; install the package busybox-static"));
         ImageArchive archive = new ImageArchive();

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = StandInProcess.COMMAND, hidden = true, description = "Answers DNS queries while a node's JVM is away.")
 public final class StandInCommand implements Callable<Integer>, CommandRunner.WritesLog {
     private static final Logger LOG = LoggerFactory.getLogger(StandInCommand.class);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The node's directory below /run.")
     private Path run = Path.of(".");
@@ -59,7 +59,7 @@ public final class StandInCommand implements Callable<Integer>, CommandRunner.Wr
             // The next node ends this process, unless it has a version that knows no stand-in.
             while (Files.exists(files.names())
                     && (before.filter(jvm -> !ProcessExit.hasEnded(jvm)).isPresent() || settings.servers() <= 1)) {
-                Thread.sleep(LOOK_EVERY);
+                Thread.sleep(POLL_INTERVAL);
             }
         }
         return 0;

@@ -35,8 +35,8 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
     private static final int USUAL_PODS = 110;
     private static final IpNetwork OTHER_PODS = IpNetwork.parse("172.30.0.0/16");
 
-    /** @param most how many nodes the copy may run */
-    public static ForkSource read(Credentials credentials, int most) throws IOException {
+    /** @param maxNodes how many nodes the copy may run */
+    public static ForkSource read(Credentials credentials, int maxNodes) throws IOException {
         try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
             return of(
                     api.get("/api/v1/nodes").send().orThrow("nodes").body(),
@@ -46,12 +46,12 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
                             .body()
                             .at("/spec/cidrs/0")
                             .asText(),
-                    most);
+                    maxNodes);
         }
     }
 
     /** Node objects that no agent of Troupe has written stay objects. */
-    static ForkSource of(JsonNode nodeList, String serviceCidr, int most) {
+    static ForkSource of(JsonNode nodeList, String serviceCidr, int maxNodes) {
         List<NodeView> views = nodeList.path("items")
                 .valueStream()
                 .map(NodeView::of)
@@ -62,7 +62,7 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
         if (views.isEmpty() || isWorker(views.getFirst())) {
             throw new IllegalStateException("the cluster has no control node of Troupe");
         }
-        List<NodeView> running = views.stream().limit(most).toList();
+        List<NodeView> running = views.stream().limit(maxNodes).toList();
         // The copy follows the ConfigMap of an added family only from the very ranges that the nodes have.
         Optional<ClusterNetwork> told = NetworkChange.present(Optional.empty(), views)
                 .filter(network -> network.families().contains(IpFamily.V6)
@@ -78,7 +78,10 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
                 IntStream.range(0, running.size())
                         .mapToObj(i -> node(running.get(i), subnets.get(i)))
                         .toList(),
-                views.stream().skip(most).map(node -> node.metadata().name()).toList(),
+                views.stream()
+                        .skip(maxNodes)
+                        .map(node -> node.metadata().name())
+                        .toList(),
                 told.map(ForkSource::network).orElseGet(() -> network(subnets, serviceCidr)));
     }
 

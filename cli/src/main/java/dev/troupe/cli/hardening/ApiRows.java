@@ -110,14 +110,14 @@ final class ApiRows {
     /** Checks an API. */
     @FunctionalInterface
     interface ApiRule {
-        Finding look(AdminClient api) throws IOException;
+        Finding check(AdminClient api) throws IOException;
     }
 
     /** A row that is checked by a request to the API. */
     static BenchmarkRow api(String id, String title, ApiRule rule) {
         return new BenchmarkRow(id, title, node -> {
             AdminClient api = node.administrator();
-            return api == null ? NO_API : rule.look(api);
+            return api == null ? NO_API : rule.check(api);
         });
     }
 

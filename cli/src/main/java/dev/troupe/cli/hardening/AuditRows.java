@@ -70,10 +70,10 @@ final class AuditRows {
 
     private static BenchmarkRow row(String id, String title, Function<AuditSettings, Finding> rule) {
         return new BenchmarkRow(
-                id, title, node -> node.administrator() == null ? ApiRows.NO_API : look(node.settings(), rule));
+                id, title, node -> node.administrator() == null ? ApiRows.NO_API : check(node.settings(), rule));
     }
 
-    static Finding look(Config config, Function<AuditSettings, Finding> rule) {
+    static Finding check(Config config, Function<AuditSettings, Finding> rule) {
         AuditSettings settings = AuditSettings.from(config);
         return settings.policyFile().isEmpty()
                 ? Finding.failed("troupe.api.audit.policy-file is not set, so no audit log is written")

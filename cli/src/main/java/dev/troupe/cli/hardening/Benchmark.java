@@ -33,15 +33,15 @@ public final class Benchmark {
     }
 
     /** Checks every row. */
-    public static List<Result> look(NodeUnderCheck node) {
+    public static List<Result> check(NodeUnderCheck node) {
         return ROWS.stream()
-                .map(row -> new Result(row.id(), row.title(), look(row, node)))
+                .map(row -> new Result(row.id(), row.title(), check(row, node)))
                 .toList();
     }
 
-    private static Finding look(BenchmarkRow row, NodeUnderCheck node) {
+    private static Finding check(BenchmarkRow row, NodeUnderCheck node) {
         try {
-            return row.rule().look(node);
+            return row.rule().check(node);
         } catch (IOException e) {
             return Finding.failed("cannot be checked: " + Failures.text(e));
         }

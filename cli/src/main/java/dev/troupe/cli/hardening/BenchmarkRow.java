@@ -14,7 +14,7 @@ record BenchmarkRow(String id, String title, Rule rule) {
     /** Checks a node. */
     @FunctionalInterface
     interface Rule {
-        Finding look(NodeUnderCheck node) throws IOException;
+        Finding check(NodeUnderCheck node) throws IOException;
     }
 
     /** A row that does not apply to Troupe. */

@@ -30,12 +30,12 @@ final class DatabaseRows {
 
     /** Whether the connection to the database is encrypted. */
     static Finding encrypted(NodeUnderCheck node) {
-        return looked(node, "sslmode=(require|verify-ca|verify-full)");
+        return checkUrl(node, "sslmode=(require|verify-ca|verify-full)");
     }
 
     /** Whether the node verifies the database's identity. */
     static Finding verified(NodeUnderCheck node) {
-        return looked(node, "sslmode=verify-(ca|full)");
+        return checkUrl(node, "sslmode=verify-(ca|full)");
     }
 
     private static Finding authority(NodeUnderCheck node) throws IOException {
@@ -48,7 +48,7 @@ final class DatabaseRows {
         return Finding.of(!same, "it is signed by " + (same ? "the cluster's CA" : "another CA than the cluster's"));
     }
 
-    private static Finding looked(NodeUnderCheck node, String wanted) {
+    private static Finding checkUrl(NodeUnderCheck node, String wanted) {
         Config settings = node.settings();
         String url = settings.getString(SETTING);
         if (url.equals(EMBEDDED) || node.administrator() == null) {

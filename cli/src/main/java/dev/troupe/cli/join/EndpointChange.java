@@ -13,7 +13,7 @@ import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.access.NodeDirectories;
 import dev.troupe.apicommands.access.ServerAddress;
 import dev.troupe.host.network.HostAddress;
-import dev.troupe.nodeprocess.settings.EndpointOrder;
+import dev.troupe.nodeprocess.settings.EndpointRequest;
 import dev.troupe.nodeprocess.settings.EndpointSettings;
 import dev.troupe.nodeprocess.settings.NodeConfig;
 import dev.troupe.nodeprocess.settings.SettingsFile;
@@ -29,11 +29,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Gives the control nodes an {@link EndpointOrder}, and reports how they execute it. */
+/** Gives the control nodes an {@link EndpointRequest}, and reports how they execute it. */
 public final class EndpointChange {
-    private static final String MAPS = "/api/v1/namespaces/" + EndpointOrder.CONFIG_MAP.namespace() + "/configmaps";
-    private static final String MAP = MAPS + '/' + EndpointOrder.CONFIG_MAP.name();
-    private static final Set<String> BUSY = Set.of(EndpointOrder.ORDERED, EndpointOrder.WRITTEN);
+    private static final String MAPS = "/api/v1/namespaces/" + EndpointRequest.CONFIG_MAP.namespace() + "/configmaps";
+    private static final String MAP = MAPS + '/' + EndpointRequest.CONFIG_MAP.name();
+    private static final Set<String> BUSY = Set.of(EndpointRequest.REQUESTED, EndpointRequest.WRITTEN);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int NOT_FOUND = 404;
 
@@ -69,7 +69,7 @@ public final class EndpointChange {
         if (announced) {
             Initialization.checkAnnounced(node.address(), port, endpoint);
         }
-        EndpointOrder own = new EndpointOrder(endpoint.toString(), shared, 0, settings.present(), "", Map.of());
+        EndpointRequest own = new EndpointRequest(endpoint.toString(), shared, 0, settings.present(), "", Map.of());
         Map<String, Object> wanted = settings.wanted(own);
         requireFree(shared, announced && HostAddress.isOwn(shared) && !shared.equals(settings.shared()));
         // The former endpoint may be dead, which is a reason for the change.
@@ -95,13 +95,13 @@ public final class EndpointChange {
         List<NodeView> controls = nodes.stream()
                 .filter(other -> other.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL))
                 .toList();
-        order(api, own, Long.parseLong(ObjectMetaView.of(list).resourceVersion()), controls);
+        request(api, own, Long.parseLong(ObjectMetaView.of(list).resourceVersion()), controls);
         List<String> away = controls.stream()
                 .filter(other -> !other.status().isReady())
                 .map(other -> other.metadata().name())
                 .toList();
         away.forEach(name -> say.accept(name + ": is not Ready, and takes the endpoint when it is back"));
-        if (!EndpointOrder.allowsRestart(controls.size(), away.size())) {
+        if (!EndpointRequest.allowsRestart(controls.size(), away.size())) {
             say.accept("The others restart only then, because the cluster would lose its majority now.");
             return true;
         }
@@ -115,10 +115,10 @@ public final class EndpointChange {
         }
     }
 
-    private void order(Administrator api, EndpointOrder own, long revision, List<NodeView> controls)
+    private void request(Administrator api, EndpointRequest own, long revision, List<NodeView> controls)
             throws IOException {
         JsonNode map = stored(api);
-        EndpointOrder last = EndpointOrder.of(map);
+        EndpointRequest last = EndpointRequest.of(map);
         Set<String> replaces = new TreeSet<>(own.replaces());
         replaces.addAll(last.replaces());
         replaces.addAll(List.of(last.endpoint(), last.shared()));
@@ -127,12 +127,12 @@ public final class EndpointChange {
         String turn = "";
         for (NodeView control : controls) {
             String name = control.metadata().name();
-            states.put(name, EndpointOrder.ORDERED);
+            states.put(name, EndpointRequest.REQUESTED);
             if (name.equals(last.turn()) && control.status().isReady()) {
                 turn = name;
             }
         }
-        JsonNode next = new EndpointOrder(own.endpoint(), own.shared(), revision, List.copyOf(replaces), turn, states)
+        JsonNode next = new EndpointRequest(own.endpoint(), own.shared(), revision, List.copyOf(replaces), turn, states)
                 .configMap(ObjectMetaView.of(map).resourceVersion());
         if (map.isEmpty()) {
             api.post(MAPS, next);
@@ -160,12 +160,13 @@ public final class EndpointChange {
                 Thread.sleep(POLL_INTERVAL)) {
             try {
                 Map<String, String> states =
-                        new TreeMap<>(EndpointOrder.of(api.get(MAP)).states());
+                        new TreeMap<>(EndpointRequest.of(api.get(MAP)).states());
                 states.keySet().removeAll(away);
                 states.forEach((name, state) ->
                         sayOnce(name + ": " + (BUSY.contains(state) ? "waits for its restart" : state)));
                 if (states.values().stream().noneMatch(BUSY::contains)) {
-                    return Set.of(EndpointOrder.DONE, EndpointOrder.NEXT_START).containsAll(states.values());
+                    return Set.of(EndpointRequest.DONE, EndpointRequest.NEXT_START)
+                            .containsAll(states.values());
                 }
             } catch (IOException | ApiException e) {
                 sayOnce("waiting for this node: " + Failures.text(e));

@@ -98,7 +98,7 @@ public final class JvmOptions {
     }
 
     private static List<String> forNode(Path home, int nodes, int cores, Path cache) {
-        long heap = Long.getLong(HEAP, mostHeapMebibytes(machineMemory(), nodes));
+        long heap = Long.getLong(HEAP, maxHeapMebibytes(machineMemory(), nodes));
         List<String> options = common(home);
         options.addAll(sized(cores, heap));
         options.addAll(VitalThreads.JVM_OPTIONS);
@@ -138,7 +138,7 @@ public final class JvmOptions {
     }
 
     /** A quarter of the memory for all nodes together: a node stores every object, and the rest is for pods. */
-    static long mostHeapMebibytes(long memoryBytes, int nodes) {
+    static long maxHeapMebibytes(long memoryBytes, int nodes) {
         long part = memoryBytes / BYTES_A_MEBIBYTE / HEAP_PART_OF_MEMORY / nodes;
         return Math.clamp(part, LEAST_HEAP_MEBIBYTES, MAX_HEAP_MEBIBYTES);
     }

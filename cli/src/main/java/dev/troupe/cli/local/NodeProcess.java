@@ -27,7 +27,7 @@ final class NodeProcess {
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     private static final Duration SPAWN = Duration.ofSeconds(10);
-    private static final long LOOK_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
 
     private final ClusterDirectory directory;
     private final ClusterState cluster;
@@ -114,7 +114,7 @@ final class NodeProcess {
                     throw new IllegalStateException(
                             "cannot start " + node.name() + "; see " + directory.log(node.name()));
                 }
-                LockSupport.parkNanos(LOOK_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start " + node.name(), e);

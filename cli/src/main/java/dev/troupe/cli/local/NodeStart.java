@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** Waits for a starting node, and reports its log messages if the start takes long. */
 final class NodeStart {
-    private static final int PATIENT_LOOKS = 3;
+    private static final int MAX_MISSED_POLLS = 3;
     private static final Duration SILENCE = Duration.ofSeconds(120);
 
     private final ClusterDirectory directory;
@@ -58,7 +58,7 @@ final class NodeStart {
                 }
                 // A process cannot be recognised in the moment in which it becomes another program.
                 missed = isAlive.getAsBoolean() ? 0 : missed + 1;
-                if (missed > PATIENT_LOOKS) {
+                if (missed > MAX_MISSED_POLLS) {
                     throw new IllegalStateException(node + " ended while starting; its log says:\n" + lastLines());
                 }
                 if (deadline.hasPassed()) {

@@ -40,8 +40,8 @@ final class HostReader {
                 portsInUse(questions),
                 matching(questions.paths(), Files::exists),
                 matching(questions.paths(), HostReader::holdsSomething),
-                matching(questions.programs(), name -> HostPrograms.look(name).isPresent()),
-                HostPrograms.lookForCniPlugins().isPresent() ? Set.copyOf(PreflightChecks.CNI_PLUGINS) : Set.of());
+                matching(questions.programs(), name -> HostPrograms.search(name).isPresent()),
+                HostPrograms.searchCniPlugins().isPresent() ? Set.copyOf(PreflightChecks.CNI_PLUGINS) : Set.of());
     }
 
     private static long memoryMebibytes() {

@@ -11,7 +11,7 @@ final class KernelModules {
 
     /** Why it cannot be loaded; empty if it is. */
     static String load(String module) {
-        String modprobe = HostPrograms.look("modprobe").map(Object::toString).orElse("modprobe");
+        String modprobe = HostPrograms.search("modprobe").map(Object::toString).orElse("modprobe");
         try {
             Subprocess.Result result = Subprocess.run(modprobe, module);
             return result.ok() ? "" : result.said().isEmpty() ? "modprobe failed" : result.said();

@@ -44,7 +44,7 @@ public final class RunMembers {
         isOver = true;
     }
 
-    /** Looks at the processes. Once it has returned true, it always does. */
+    /** Polls the processes. Once it has returned true, it always does. */
     synchronized boolean isOver() {
         members.values().removeIf(ProcessExit::hasEnded);
         if (!members.isEmpty()) {

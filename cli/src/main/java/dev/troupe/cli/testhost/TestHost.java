@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Answers the requests of the JUnit library at a socket, and removes the cluster when the run is over. */
 public final class TestHost {
-    private static final Duration LOOK_EVERY = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(2);
 
     private final RunDirectory run;
@@ -63,7 +63,7 @@ public final class TestHost {
         run.removeAbandonedRuns();
         while (!members.isOver()) {
             started.ifPresent(each -> each.tidy(members::has));
-            Thread.sleep(LOOK_EVERY);
+            Thread.sleep(POLL_INTERVAL);
         }
         if (started.isPresent()) {
             leftovers.addAll(started.get().close());

@@ -32,9 +32,9 @@ class VolumeBackupChoiceTest {
 
     @Test
     void aTrialNeedsABackupOfEachVolumeThatIsToHaveOne() {
-        ObjectNode order = VolumeCopy.draft("c", VolumeCopy.Purpose.BACKUP, "a", NEW.volume(), "shop/db", NEW.form());
-        Json.child(order, "spec").put("intervalSeconds", 60);
-        List<StoredObject> restored = List.of(StoredObject.of(VolumeCopy.key("c"), order));
+        ObjectNode copy = VolumeCopy.draft("c", VolumeCopy.Purpose.BACKUP, "a", NEW.volume(), "shop/db", NEW.form());
+        Json.child(copy, "spec").put("intervalSeconds", 60);
+        List<StoredObject> restored = List.of(StoredObject.of(VolumeCopy.key("c"), copy));
 
         assertThat(BackupTrial.claimsWithoutBackup(restored, List.of(OLD))).containsExactly("shop/db");
         assertThat(BackupTrial.claimsWithoutBackup(restored, List.of(NEW))).isEmpty();

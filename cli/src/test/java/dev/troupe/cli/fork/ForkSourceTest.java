@@ -23,8 +23,8 @@ class ForkSourceTest {
                         "allocatable": {"cpu": "63500m", "memory": "250Gi", "pods": "200"}}}""".formatted(name, labels, subnet, agent);
     }
 
-    private static ForkSource source(int most, String... nodes) {
-        return ForkSource.of(Json.read("{\"items\": [" + String.join(",", nodes) + "]}"), "172.20.0.0/16", most);
+    private static ForkSource source(int maxNodes, String... nodes) {
+        return ForkSource.of(Json.read("{\"items\": [" + String.join(",", nodes) + "]}"), "172.20.0.0/16", maxNodes);
     }
 
     @Test

@@ -37,8 +37,8 @@ final class AuditRowsTest {
                 .matcher(Files.readString(Path.of("../docs/operations/security.md")));
         assertThat(example.find()).isTrue();
         Config config = config(example.group(1));
-        assertThat(AuditRows.look(config, AuditRows::coverage).state()).isEqualTo(State.PASSED);
-        assertThat(AuditRows.look(ConfigFactory.defaultReference(), AuditRows::coverage)
+        assertThat(AuditRows.check(config, AuditRows::coverage).state()).isEqualTo(State.PASSED);
+        assertThat(AuditRows.check(ConfigFactory.defaultReference(), AuditRows::coverage)
                         .state())
                 .isEqualTo(State.FAILED);
     }

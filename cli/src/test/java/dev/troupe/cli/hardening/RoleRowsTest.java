@@ -59,7 +59,7 @@ class RoleRowsTest {
         };
     }
 
-    private Finding look(String id) throws IOException, GeneralSecurityException {
+    private Finding check(String id) throws IOException, GeneralSecurityException {
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         X509Certificate authority =
                 CertificateAuthority.create("test", Instant.now()).self().certificate();
@@ -71,7 +71,7 @@ class RoleRowsTest {
                     .findFirst()
                     .orElseThrow();
             return row.rule()
-                    .look(new NodeUnderCheck("n", Path.of("node.conf"), ConfigFactory.empty(), null, api, stranger));
+                    .check(new NodeUnderCheck("n", Path.of("node.conf"), ConfigFactory.empty(), null, api, stranger));
         }
     }
 
@@ -86,7 +86,8 @@ class RoleRowsTest {
     void findsWhoMayChangeAKind(String id, String group, String resource, String verb) throws Exception {
         rule = """
                 {"apiGroups":["%s"],"resources":["%s"],"verbs":["%s"]}""".formatted(group, resource, verb);
-        assertThat(look(id)).isEqualTo(Finding.failed("users, groups and accounts with this permission: binder, jane"));
+        assertThat(check(id))
+                .isEqualTo(Finding.failed("users, groups and accounts with this permission: binder, jane"));
     }
 
     @Test
@@ -94,14 +95,14 @@ class RoleRowsTest {
         rule = """
                 {"apiGroups":[""],"resources":["persistentvolumes"],"verbs":["create"]}""";
         labels = "\"kubernetes.io/bootstrapping\":\"rbac-defaults\"";
-        assertThat(look("5.1.9")).isEqualTo(Finding.failed("users, groups and accounts with this permission: jane"));
+        assertThat(check("5.1.9")).isEqualTo(Finding.failed("users, groups and accounts with this permission: jane"));
     }
 
     @Test
     void readersAreNotCounted() throws Exception {
         rule = """
                 {"apiGroups":["*"],"resources":["*"],"verbs":["get","list","watch"]}""";
-        assertThat(look("5.1.9")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
-        assertThat(look("5.1.12")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
+        assertThat(check("5.1.9")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
+        assertThat(check("5.1.12")).isEqualTo(Finding.passed("users, groups and accounts with this permission: none"));
     }
 }

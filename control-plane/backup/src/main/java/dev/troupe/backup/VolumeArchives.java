@@ -139,12 +139,12 @@ public final class VolumeArchives implements VolumeArchive {
     }
 
     @Override
-    public List<Instant> find(List<VolumeCopy> unit) throws IOException {
+    public List<Instant> find(List<VolumeCopy> group) throws IOException {
         try (Archive archive = new Archive(place, key())) {
             List<VolumeBackup> all = volumes(archive).list();
             List<Instant> times = new ArrayList<>();
-            for (VolumeCopy order : unit) {
-                times.add(require(VolumeBackup.choose(all, unit, order), order).time());
+            for (VolumeCopy copy : group) {
+                times.add(require(VolumeBackup.choose(all, group, copy), copy).time());
             }
             return times;
         }
@@ -173,14 +173,14 @@ public final class VolumeArchives implements VolumeArchive {
         }
     }
 
-    private VolumeBackup require(Optional<VolumeBackup> found, VolumeCopy order) throws IOException {
-        String wanted = order.sourceBackup();
+    private VolumeBackup require(Optional<VolumeBackup> found, VolumeCopy copy) throws IOException {
+        String wanted = copy.sourceBackup();
         VolumeBackup backup = found.orElseThrow(() -> new IOException(place + " has no backup "
-                + (wanted.equals(VolumeBackup.LATEST) ? "" : wanted + ' ') + "of the volume " + order.volume()
+                + (wanted.equals(VolumeBackup.LATEST) ? "" : wanted + ' ') + "of the volume " + copy.volume()
                 + ", or none of the same instant as its pod's other volumes; see troupe backup volumes"));
-        if (backup.form() != order.form()) {
+        if (backup.form() != copy.form()) {
             throw new IOException("the backup " + backup.id() + " has the form " + Words.of(backup.form()) + ", not "
-                    + Words.of(order.form()));
+                    + Words.of(copy.form()));
         }
         return backup;
     }

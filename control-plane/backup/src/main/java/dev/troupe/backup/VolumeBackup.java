@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param snapshot restic's id
  * @param time the moment that it shows
  * @param claim as {@code NAMESPACE/NAME}
- * @param unit is shared by the {@code unitSize} volumes that were copied at this time; empty for a volume that was copied alone
+ * @param group is shared by the {@code groupSize} volumes that were copied at this time; empty for a volume that was copied alone
  * @param run names the file that confirms it
  * @param isComplete whether that file exists
  */
@@ -34,8 +34,8 @@ public record VolumeBackup(
         String claim,
         VolumeForm form,
         long sizeBytes,
-        String unit,
-        int unitSize,
+        String group,
+        int groupSize,
         String run,
         boolean isComplete) {
     public static final String LATEST = "latest";
@@ -43,10 +43,11 @@ public record VolumeBackup(
     private static final int ID_DIGITS = 8;
 
     static String tags(VolumeCopy copy, long sizeBytes, String run) {
-        String unit =
-                copy.unit().isEmpty() ? "" : ",unit=" + copy.unit().replace(',', '+') + ",unit-size=" + copy.unitSize();
+        String group = copy.groupName().isEmpty()
+                ? ""
+                : ",unit=" + copy.groupName().replace(',', '+') + ",unit-size=" + copy.groupSize();
         return "volume=%s,claim=%s,form=%s,size=%s,run=%s%s"
-                .formatted(copy.volume(), copy.claim(), Words.of(copy.form()), sizeBytes, run, unit);
+                .formatted(copy.volume(), copy.claim(), Words.of(copy.form()), sizeBytes, run, group);
     }
 
     /** Empty for a snapshot that Troupe has not made. */
@@ -58,9 +59,9 @@ public record VolumeBackup(
         }
         String run = tags.getOrDefault("run", "");
         String size = tags.getOrDefault("size", "");
-        String unitSize = tags.getOrDefault("unit-size", "1");
+        String groupSize = tags.getOrDefault("unit-size", "1");
         return Words.read(VolumeForm.class, tags.getOrDefault("form", ""))
-                .filter(_ -> run.matches("[0-9a-f-]+") && size.matches("\\d{1,18}") && unitSize.matches("\\d{1,9}"))
+                .filter(_ -> run.matches("[0-9a-f-]+") && size.matches("\\d{1,18}") && groupSize.matches("\\d{1,9}"))
                 .map(form -> new VolumeBackup(
                         Json.text(snapshot, "id"),
                         OffsetDateTime.parse(Json.text(snapshot, "time")).toInstant(),
@@ -69,13 +70,13 @@ public record VolumeBackup(
                         form,
                         Long.parseLong(size),
                         tags.getOrDefault("unit", ""),
-                        Integer.parseInt(unitSize),
+                        Integer.parseInt(groupSize),
                         run,
                         completeRuns.contains(run)));
     }
 
     /**
-     * For each volume's name, its newest backup whose whole unit is complete.
+     * For each volume's name, its newest backup whose whole group is complete.
      *
      * @param all sorted by time
      */
@@ -86,28 +87,28 @@ public record VolumeBackup(
         complete.forEach(backup ->
                 members.computeIfAbsent(backup.round(), _ -> new HashSet<>()).add(backup.volume));
         return complete.stream()
-                .filter(backup -> members.getOrDefault(backup.round(), Set.of()).size() >= backup.unitSize)
+                .filter(backup -> members.getOrDefault(backup.round(), Set.of()).size() >= backup.groupSize)
                 .collect(Collectors.toMap(VolumeBackup::volume, backup -> backup, (_, newer) -> newer, TreeMap::new));
     }
 
-    /** The backup for one order of a unit, among complete ones. An id stands for all that were made together with its backup. */
-    static Optional<VolumeBackup> choose(List<VolumeBackup> all, List<VolumeCopy> unit, VolumeCopy order) {
-        String id = Stream.concat(Stream.of(order), unit.stream())
+    /** The backup for one copy of a group, among complete ones. An id stands for all that were made together with its backup. */
+    static Optional<VolumeBackup> choose(List<VolumeBackup> all, List<VolumeCopy> group, VolumeCopy copy) {
+        String id = Stream.concat(Stream.of(copy), group.stream())
                 .map(VolumeCopy::sourceBackup)
                 .filter(wanted -> !wanted.equals(LATEST))
                 .findFirst()
                 .orElse(LATEST);
-        Optional<VolumeBackup> latest = Optional.ofNullable(latest(all).get(order.volume()));
+        Optional<VolumeBackup> latest = Optional.ofNullable(latest(all).get(copy.volume()));
         if (id.equals(LATEST)) {
             return latest;
         }
         return all.stream()
-                .filter(named ->
-                        named.hasId(id) && unit.stream().map(VolumeCopy::volume).anyMatch(named.volume::equals))
+                .filter(named -> named.hasId(id)
+                        && group.stream().map(VolumeCopy::volume).anyMatch(named.volume::equals))
                 .findFirst()
-                .flatMap(named -> named.unit.isEmpty() && !named.volume.equals(order.volume())
+                .flatMap(named -> named.group.isEmpty() && !named.volume.equals(copy.volume())
                         ? latest
-                        : at(all, order.volume(), named.time));
+                        : at(all, copy.volume(), named.time));
     }
 
     static Optional<VolumeBackup> at(List<VolumeBackup> all, String volume, Instant time) {
@@ -118,12 +119,12 @@ public record VolumeBackup(
 
     /** Equal for the backups that were made together. */
     private String round() {
-        return (unit.isEmpty() ? volume : unit) + '@' + time;
+        return (group.isEmpty() ? volume : group) + '@' + time;
     }
 
     /**
      * Those that no state from a time on needs. Of each volume, the last complete backup before that time stays, and so does
-     * its last complete unit.
+     * its last complete group.
      *
      * @param all sorted by time
      */

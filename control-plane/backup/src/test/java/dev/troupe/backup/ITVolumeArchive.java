@@ -96,16 +96,16 @@ class ITVolumeArchive {
     }
 
     @Test
-    void aUnitCountsWhenItIsCompleteAndEqualDataIsStoredOnce() throws IOException {
+    void aGroupCountsWhenItIsCompleteAndEqualDataIsStoredOnce() throws IOException {
         VolumeArchive volumes = archive(BackupPlace.of(target));
         addFull(BackupPlace.of(target));
-        List<VolumeCopy> unit = List.of(copy("data", "latest"), copy("log", "latest"));
-        unit.forEach(
+        List<VolumeCopy> group = List.of(copy("data", "latest"), copy("log", "latest"));
+        group.forEach(
                 copy -> ((ObjectNode) copy.tree().path("spec")).put("unit", "u").put("unitSize", 2));
         volumes.prepare();
-        volumes.store(unit.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(3, 1024)), FIRST);
-        volumes.store(unit.getLast(), content(2), FIRST);
-        volumes.store(unit.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(0, 1024)), FIRST.plusSeconds(1));
+        volumes.store(group.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(3, 1024)), FIRST);
+        volumes.store(group.getLast(), content(2), FIRST);
+        volumes.store(group.getFirst(), new RandomBlocks(1, SIZE, IntStream.range(0, 1024)), FIRST.plusSeconds(1));
 
         assertThat(volumes.find(List.of(copy("data", "latest")))).containsExactly(FIRST);
         String mebibytes = Subprocess.output("du", "-sm", target.toString()).split("\t", -1)[0];

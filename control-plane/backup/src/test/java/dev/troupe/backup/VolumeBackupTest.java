@@ -20,7 +20,7 @@ class VolumeBackupTest {
             backup("data", 5, "u"),
             backup("data", 6, "u"));
 
-    private static VolumeBackup backup(String volume, int second, String unit) {
+    private static VolumeBackup backup(String volume, int second, String group) {
         return new VolumeBackup(
                 volume + "-at-0" + second,
                 Instant.ofEpochSecond(second),
@@ -28,23 +28,23 @@ class VolumeBackupTest {
                 "shop/db",
                 VolumeForm.FILE_SYSTEM,
                 1,
-                unit,
-                unit.isEmpty() ? 1 : 2,
+                group,
+                group.isEmpty() ? 1 : 2,
                 "f",
                 true);
     }
 
     private static List<String> chosen(List<VolumeBackup> all, String data, String log) {
-        List<VolumeCopy> unit = List.of(ITVolumeArchive.copy("data", data), ITVolumeArchive.copy("log", log));
-        return unit.stream()
-                .map(order -> VolumeBackup.choose(all, unit, order)
+        List<VolumeCopy> group = List.of(ITVolumeArchive.copy("data", data), ITVolumeArchive.copy("log", log));
+        return group.stream()
+                .map(copy -> VolumeBackup.choose(all, group, copy)
                         .map(VolumeBackup::snapshot)
                         .orElse("none"))
                 .toList();
     }
 
     @Test
-    void theLatestIsTheNewestCompleteUnit() {
+    void theLatestIsTheNewestCompleteGroup() {
         assertThat(chosen(ALL, "latest", "latest")).containsExactly("data-at-04", "log-at-04");
         assertThat(chosen(ALL.subList(0, 3), "latest", "latest")).containsExactly("data-at-01", "log-at-02");
     }
@@ -59,7 +59,7 @@ class VolumeBackupTest {
     }
 
     @Test
-    void expiryKeepsACompleteUnit() {
+    void expiryKeepsACompleteGroup() {
         assertThat(VolumeBackup.expired(ALL, Instant.MAX))
                 .extracting(VolumeBackup::snapshot)
                 .containsExactly("data-at-01", "log-at-02", "data-at-03", "log-at-03", "data-at-05");

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LimitedWritesTest implements ObjectClient {
-    private static final int MOST = LimitedWrites.OWN + LimitedWrites.SHARED;
+    private static final int MAX_WRITES = LimitedWrites.OWN + LimitedWrites.SHARED;
 
     private final SequencedMap<String, CompletableFuture<WriteResponse>> underWay = new LinkedHashMap<>();
     private Instant now = Instant.EPOCH;
@@ -54,13 +54,13 @@ class LimitedWritesTest implements ObjectClient {
     @Test
     void aCrowdLeavesEachControllerItsOwnPlacesAndTakesTurnsForTheRest() {
         List<CompletionStage<WriteResponse>> crowd = send("a", 1000);
-        assertThat(underWay).hasSize(MOST);
+        assertThat(underWay).hasSize(MAX_WRITES);
         send("b", 10);
-        assertThat(underWay).hasSize(MOST + LimitedWrites.OWN);
+        assertThat(underWay).hasSize(MAX_WRITES + LimitedWrites.OWN);
 
         assertThat(List.of(endOldest(), endOldest(), endOldest(), endOldest()))
                 .containsExactly("a68", "b4", "a69", "b5");
-        assertThat(underWay).hasSize(MOST + LimitedWrites.OWN);
+        assertThat(underWay).hasSize(MAX_WRITES + LimitedWrites.OWN);
         assertThat(crowd.getFirst().toCompletableFuture().exceptionNow()).hasMessageContaining("on purpose");
     }
 
@@ -68,11 +68,11 @@ class LimitedWritesTest implements ObjectClient {
     void slowWritesCloseSharedPlacesAndFastOnesOpenThem() {
         send("a", 1000);
         now = now.plusSeconds(1);
-        IntStream.range(0, MOST).forEach(_ -> endOldest());
+        IntStream.range(0, MAX_WRITES).forEach(_ -> endOldest());
         assertThat(underWay).hasSize(LimitedWrites.OWN + LimitedWrites.LEAST_SHARED);
 
-        IntStream.range(0, MOST).forEach(_ -> endOldest());
-        assertThat(underWay).hasSize(MOST);
+        IntStream.range(0, MAX_WRITES).forEach(_ -> endOldest());
+        assertThat(underWay).hasSize(MAX_WRITES);
     }
 
     @Test
@@ -80,7 +80,7 @@ class LimitedWritesTest implements ObjectClient {
         List<CompletionStage<WriteResponse>> crowd = send("a", 20_000);
         now = now.plusSeconds(3);
 
-        IntStream.range(1, MOST).forEach(_ -> endOldest());
+        IntStream.range(1, MAX_WRITES).forEach(_ -> endOldest());
 
         assertThat(underWay).containsOnlyKeys("a67");
         assertThat(crowd.getLast().toCompletableFuture().exceptionNow()).hasMessageContaining("was not written");

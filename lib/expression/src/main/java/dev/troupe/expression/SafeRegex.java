@@ -97,8 +97,8 @@ public final class SafeRegex {
         Matcher repeat = at(REPEAT);
         if (repeat.lookingAt()) {
             position = repeat.end();
-            String most = repeat.group(2) == null ? repeat.group(1) : repeat.group(2);
-            long count = most == null ? 1 : Math.max(1, Long.parseLong(most));
+            String maxRepeats = repeat.group(2) == null ? repeat.group(1) : repeat.group(2);
+            long count = maxRepeats == null ? 1 : Math.max(1, Long.parseLong(maxRepeats));
             last = new Cost(last.size() * count + 1, last.branches() == 0 ? 1 : (last.branches() + 1) * count);
         } else if (first == '(') {
             open();

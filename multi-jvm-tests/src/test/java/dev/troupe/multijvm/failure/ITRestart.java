@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ITRestart {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final String NAMESPACE = "kept";
     private static final String CONFIG_MAPS = "/api/v1/namespaces/kept/configmaps";
     private static final List<String> STEADY = List.of("steady", "pair");
@@ -104,7 +104,7 @@ class ITRestart {
     private static void awaitTrue(java.util.concurrent.Callable<Boolean> condition) {
         await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(LOOK_EVERY)
+                .pollInterval(POLL_INTERVAL)
                 .until(condition);
     }
 

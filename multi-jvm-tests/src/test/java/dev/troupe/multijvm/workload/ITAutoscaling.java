@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @SharedCluster
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITAutoscaling {
-    /** Some rounds of nodes that measure every 10 s and of autoscalers that look every 15 s. */
+    /** Some rounds of nodes that measure every 10 s and of autoscalers that reconcile every 15 s. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** Uses as much of the processor as its limit allows, until the file {@code /tmp/idle} exists. */

@@ -120,8 +120,8 @@ class ITScheduling {
     void whatDoesNotFitWaitsForRoom() {
         // More than half of the node's capacity, on any machine.
         JsonNode allocatable = kubectl.json("get", "node", node()).at("/status/allocatable/cpu");
-        long most = Quantity.parse(allocatable.asText()).milliValue() * 6 / 10;
-        String request = "    resources: {requests: {cpu: " + most + "m}}\n";
+        long millicores = Quantity.parse(allocatable.asText()).milliValue() * 6 / 10;
+        String request = "    resources: {requests: {cpu: " + millicores + "m}}\n";
         workspace.apply(POD.replace("name: web", "name: large") + request);
         workspace.awaitReady("large");
         workspace.apply(POD + request);

@@ -68,7 +68,7 @@ final class InstanceLog implements AutoCloseable {
         return ahead.isEmpty() ? LogTimes.NONE : ahead.firstKey();
     }
 
-    /** Whether lines may still be added, as of the last look for a next part. */
+    /** Whether lines may still be added, as of the last check for a next part. */
     boolean mayGrow() {
         return agentHasFiles;
     }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides which lines a search wants. Most text is passed over by a quick look for bytes that such a line must have. It
+ * Decides which lines a search wants. Most text is passed over by a quick scan for bytes that such a line must have. It
  * uses Horspool's algorithm, because {@link String#indexOf} is slow on small nodes, which have no optimizing compiler.
  */
 final class LineFilter {

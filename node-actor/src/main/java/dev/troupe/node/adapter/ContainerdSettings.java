@@ -87,7 +87,7 @@ public record ContainerdSettings(
                 config.getStringList("oci-runtimes"),
                 config.getString("pause-image"),
                 restrictOomScoreAdj,
-                ContainerdHandler.all(config, HostPrograms::look),
+                ContainerdHandler.all(config, HostPrograms::search),
                 config.getBoolean("selinux") && SeLinuxHost.THIS.labelsContainers());
     }
 

@@ -56,6 +56,6 @@ final class CrunScript {
 
     /** busybox if it is installed: its shell starts fast and has mount and umount built in. */
     private static String shell() {
-        return HostPrograms.look("busybox").map(path -> path + " sh").orElse("/bin/sh");
+        return HostPrograms.search("busybox").map(path -> path + " sh").orElse("/bin/sh");
     }
 }

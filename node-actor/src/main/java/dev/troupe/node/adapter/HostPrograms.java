@@ -29,12 +29,12 @@ public final class HostPrograms {
     private HostPrograms() {}
 
     /** Finds a program on the PATH, in the usual folders of distributions, or at its absolute path. */
-    public static Optional<Path> look(String name) {
-        return look(name, System.getenv().getOrDefault("PATH", ""), Files::isExecutable);
+    public static Optional<Path> search(String name) {
+        return search(name, System.getenv().getOrDefault("PATH", ""), Files::isExecutable);
     }
 
-    /** As {@link #look(String)}, with the PATH and the programs of another host. */
-    static Optional<Path> look(String name, String path, Predicate<Path> isProgram) {
+    /** As {@link #search(String)}, with the PATH and the programs of another host. */
+    static Optional<Path> search(String name, String path, Predicate<Path> isProgram) {
         return Stream.of(
                         Stream.of(path.split(File.pathSeparator)).filter(folder -> folder.startsWith("/")),
                         USUAL_FOLDERS.stream(),
@@ -47,16 +47,16 @@ public final class HostPrograms {
 
     /** @throws IllegalStateException if it is not installed */
     public static Path find(String name) {
-        return look(name).orElseThrow(() -> new IllegalStateException(name + " is not installed on this host"));
+        return search(name).orElseThrow(() -> new IllegalStateException(name + " is not installed on this host"));
     }
 
     /** The folder that holds the standard CNI plugins, if one holds all that pods need. */
-    public static Optional<Path> lookForCniPlugins() {
-        return lookForCniPlugins(Files::isExecutable);
+    public static Optional<Path> searchCniPlugins() {
+        return searchCniPlugins(Files::isExecutable);
     }
 
-    /** As {@link #lookForCniPlugins()}, with the programs of another host. */
-    static Optional<Path> lookForCniPlugins(Predicate<Path> isProgram) {
+    /** As {@link #searchCniPlugins()}, with the programs of another host. */
+    static Optional<Path> searchCniPlugins(Predicate<Path> isProgram) {
         return CNI_FOLDERS.stream()
                 .map(Path::of)
                 .filter(folder -> CNI_PLUGINS.stream().map(folder::resolve).allMatch(isProgram))
@@ -64,7 +64,7 @@ public final class HostPrograms {
     }
 
     static Path cniPlugins() {
-        return lookForCniPlugins()
+        return searchCniPlugins()
                 .orElseThrow(() -> new IllegalStateException("none of the folders " + String.join(", ", CNI_FOLDERS)
                         + " contains the CNI plugins " + String.join(", ", CNI_PLUGINS)));
     }

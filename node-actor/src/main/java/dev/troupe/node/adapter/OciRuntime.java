@@ -40,7 +40,7 @@ public record OciRuntime(String name, Path program, Path binary) {
     static List<OciRuntime> installed(List<String> names, Path directory) {
         Cgroups cgroups = cgroups();
         return names.stream()
-                .flatMap(name -> HostPrograms.look(name).stream()
+                .flatMap(name -> HostPrograms.search(name).stream()
                         .map(program -> of(program).behindScript(cgroups, directory)))
                 .toList();
     }

@@ -32,7 +32,7 @@ public record UserRuntimeImages(UserRuntimeRecord runtime, Path inbox) implement
 
     private Optional<ContainerdImages> containerd() {
         return runtime.name().equals(UserRuntime.CONTAINERD)
-                ? HostPrograms.look("ctr").map(ctr -> new ContainerdImages(ctr, runtime.socket(), inbox))
+                ? HostPrograms.search("ctr").map(ctr -> new ContainerdImages(ctr, runtime.socket(), inbox))
                 : Optional.empty();
     }
 

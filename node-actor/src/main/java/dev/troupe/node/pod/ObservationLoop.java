@@ -102,7 +102,7 @@ final class ObservationLoop {
     }
 
     private void observeAfter(Duration delay) {
-        worker.timers().startSingleTimer(TIMER, new PodWorker.LookAgain(), delay);
+        worker.timers().startSingleTimer(TIMER, new PodWorker.Recheck(), delay);
     }
 
     private void reportIds(Set<String> ids) {

@@ -106,7 +106,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     public record Reject(PodObject object, PodWorkerState.Rejection why) implements Command {}
 
     /** Something about the pod has changed in the runtime. */
-    public record LookAgain() implements Command {}
+    public record Recheck() implements Command {}
 
     /** A sandbox or a container of the pod has ended. */
     public record Ended(String id) implements Command {}
@@ -188,7 +188,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
             case ReferencesChanged changed -> tracker.referencesChanged();
             case Evict(var message, long grace) -> tracker.evict(message, grace, events);
             case ShutDown(var request) -> tracker.shutDown(request);
-            case LookAgain again -> observations.observe();
+            case Recheck again -> observations.observe();
             case Ended(var id) -> observations.observeExit(id);
             case Observed(long number, var seen) -> observations.succeeded(number, seen);
             case ObservationFailed(var cause) -> observations.failed(cause);

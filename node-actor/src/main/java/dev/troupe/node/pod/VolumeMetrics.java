@@ -154,7 +154,7 @@ public final class VolumeMetrics {
         return volume.getEphemeral() == null ? "" : PodClaims.ephemeral(pod, volume.getName());
     }
 
-    /** Asks the list of mounts first, because a look at the folder would wait for its server. */
+    /** Asks the list of mounts first, because checking the folder would wait for its server. */
     private static boolean isLocalFolder(Path path) {
         try {
             List<MountPoint> mounts = MountPoint.all();

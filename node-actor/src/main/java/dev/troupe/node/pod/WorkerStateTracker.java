@@ -325,8 +325,8 @@ final class WorkerStateTracker {
         }
     }
 
-    void shutDown(PodShutdown order) {
-        shutdown = order;
+    void shutDown(PodShutdown request) {
+        shutdown = request;
     }
 
     /** Ends the pod if its machine shuts down and it is not to run again; one that ends anyway keeps its own reason. */

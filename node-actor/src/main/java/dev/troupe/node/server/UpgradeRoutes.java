@@ -7,7 +7,7 @@ import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.Query;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.node.upgrade.NodeUpgrades;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.Future;
@@ -48,10 +48,10 @@ final class UpgradeRoutes {
         String route = request.method().name() + ' ' + path.substring(UpgradeStatus.PATH.length());
         Future<?> done = switch (route) {
             case "GET " -> withoutBody(request, () -> {});
-            case "POST /install" -> install(request, order(query, false, administrator));
+            case "POST /install" -> install(request, upgradeOf(query, false, administrator));
             case "POST /rollback" -> {
-                UpgradeOrder order = order(query, true, administrator);
-                yield withoutBody(request, () -> upgrades.rollBack(order));
+                UpgradeRequest upgrade = upgradeOf(query, true, administrator);
+                yield withoutBody(request, () -> upgrades.rollBack(upgrade));
             }
             case "POST /proceed" -> withoutBody(request, () -> upgrades.proceed(query.text("id")));
             case "POST /cancel" -> withoutBody(request, () -> upgrades.cancel(query.text("id")));
@@ -69,9 +69,9 @@ final class UpgradeRoutes {
         });
     }
 
-    private static UpgradeOrder order(Query query, boolean rollback, UserInfo administrator) {
+    private static UpgradeRequest upgradeOf(Query query, boolean rollback, UserInfo administrator) {
         try {
-            UpgradeOrder order = new UpgradeOrder(
+            UpgradeRequest upgrade = new UpgradeRequest(
                     query.text("sha256"),
                     rollback,
                     query.flag("containerd"),
@@ -80,14 +80,14 @@ final class UpgradeRoutes {
                     "{} asks this node to {} the package with the digest {}",
                     administrator.user(),
                     rollback ? "leave" : "install",
-                    order.sha256());
-            return order;
+                    upgrade.sha256());
+            return upgrade;
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest(Failures.text(e));
         }
     }
 
-    private Future<?> install(HttpServerRequest request, UpgradeOrder order) {
+    private Future<?> install(HttpServerRequest request, UpgradeRequest upgrade) {
         String length = request.getHeader("Content-Length");
         if (length == null) {
             throw ApiException.badRequest("a package needs a Content-Length");
@@ -96,7 +96,7 @@ final class UpgradeRoutes {
                 .compose(file -> vertx.fileSystem()
                         .open(file.toString(), new OpenOptions().setWrite(true))
                         .compose(request::pipeTo)
-                        .compose(_ -> run(() -> upgrades.install(order, file)))
+                        .compose(_ -> run(() -> upgrades.install(upgrade, file)))
                         .eventually(() -> blocking(() -> Files.deleteIfExists(file))));
     }
 

@@ -5,7 +5,7 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileDigest;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.node.PackageFormat;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.node.UpgradeStatus.Job;
 import dev.troupe.protocol.node.UpgradeStatus.Phase;
@@ -86,7 +86,7 @@ public final class NodeUpgrades {
         if (!Files.isDirectory(job)) {
             return null;
         }
-        UpgradeOrder order = new UpgradeOrder(
+        UpgradeRequest request = new UpgradeRequest(
                 value("sha256"),
                 Boolean.parseBoolean(value("rollback")),
                 Boolean.parseBoolean(value("containerd")),
@@ -94,10 +94,10 @@ public final class NodeUpgrades {
         // The script may have ended between the first two questions.
         if (!phase().isFinal() && !installer.isRunning() && !phase().isFinal()) {
             String why = "the installer was stopped; systemctl start troupe-upgrade continues it";
-            return new Job(value("id"), order, Phase.STUCK, why);
+            return new Job(value("id"), request, Phase.STUCK, why);
         }
         Phase phase = phase();
-        return new Job(value("id"), order, phase, value("message"));
+        return new Job(value("id"), request, phase, value("message"));
     }
 
     private Phase phase() throws IOException {
@@ -133,30 +133,30 @@ public final class NodeUpgrades {
     }
 
     /** Begins to install the package in a file of {@link #inbox}. Nothing changes before {@link #proceed}. */
-    public synchronized void install(UpgradeOrder order, Path received) throws IOException {
+    public synchronized void install(UpgradeRequest request, Path received) throws IOException {
         UpgradeStatus status = requireIdle();
         if (!Files.exists(received)) {
             throw conflict("another command sends a package to this node");
         }
         String digest = FileDigest.sha256(received);
-        if (!digest.equals(order.sha256())) {
+        if (!digest.equals(request.sha256())) {
             throw ApiException.badRequest(
-                    "the package that has arrived has the digest " + digest + ", not " + order.sha256());
+                    "the package that has arrived has the digest " + digest + ", not " + request.sha256());
         }
-        Path draft = draft(order, status);
+        Path draft = draft(request, status);
         DurableFiles.createDirectories(draft.resolve("new"));
         String name = "troupe" + Objects.requireNonNull(status.format()).suffix();
         DurableFiles.rename(received, draft.resolve("new").resolve(name));
         begin(draft);
     }
 
-    /** Begins to install the program before the order's package. Nothing changes before {@link #proceed}. */
-    public synchronized void rollBack(UpgradeOrder order) throws IOException {
+    /** Begins to install the program before the requested package. Nothing changes before {@link #proceed}. */
+    public synchronized void rollBack(UpgradeRequest request) throws IOException {
         UpgradeStatus status = requireIdle();
-        if (!status.installed().equals(order.sha256()) || !status.canGoBack()) {
+        if (!status.installed().equals(request.sha256()) || !status.canGoBack()) {
             throw conflict("this node has not kept a program from before this package");
         }
-        begin(draft(order, status));
+        begin(draft(request, status));
     }
 
     private UpgradeStatus requireIdle() throws IOException {
@@ -170,15 +170,15 @@ public final class NodeUpgrades {
         return status;
     }
 
-    private Path draft(UpgradeOrder order, UpgradeStatus status) throws IOException {
+    private Path draft(UpgradeRequest request, UpgradeStatus status) throws IOException {
         Path draft = folder.resolve("job.new");
         FileTrees.delete(draft);
         DurableFiles.createDirectories(draft);
         write(draft.resolve("id"), UUID.randomUUID());
-        write(draft.resolve("sha256"), order.sha256());
-        write(draft.resolve("rollback"), order.rollback());
-        write(draft.resolve("containerd"), order.containerd());
-        write(draft.resolve("timeout"), order.timeoutSeconds());
+        write(draft.resolve("sha256"), request.sha256());
+        write(draft.resolve("rollback"), request.rollback());
+        write(draft.resolve("containerd"), request.containerd());
+        write(draft.resolve("timeout"), request.timeoutSeconds());
         write(draft.resolve("before"), status.installed());
         write(draft.resolve("ready-file"), readyFile);
         write(draft.resolve("phase"), "checking");

@@ -109,8 +109,8 @@ public final class MachineReader {
     NodeStats.Rlimit processes() throws IOException {
         String present = Files.readString(proc.resolve("loadavg")).split("[ /]")[LOADAVG_PROCESSES];
         // The kernel returns this number only to a read that is large enough for all digits.
-        String most = Files.readAllLines(proc.resolve("sys/kernel/pid_max")).getFirst();
-        return new NodeStats.Rlimit(Long.parseLong(most), Long.parseLong(present));
+        String maxPids = Files.readAllLines(proc.resolve("sys/kernel/pid_max")).getFirst();
+        return new NodeStats.Rlimit(Long.parseLong(maxPids), Long.parseLong(present));
     }
 
     /** The lines of a file that begin with a name and a number; none if it is missing. */

@@ -18,7 +18,7 @@ class HostProgramsTest {
                 "/home/user/tools/catatonit"
             })
     void findsAProgramWhereDistributionsAndUsersPutIt(Path program) {
-        assertThat(HostPrograms.look("catatonit", "/home/user/tools:/usr/bin", Set.of(program)::contains))
+        assertThat(HostPrograms.search("catatonit", "/home/user/tools:/usr/bin", Set.of(program)::contains))
                 .contains(program);
     }
 
@@ -26,10 +26,10 @@ class HostProgramsTest {
     void takesThePathBeforeAllElse() {
         Set<Path> installed = Set.of(Path.of("/opt/newer/containerd"), Path.of("/usr/bin/containerd"));
 
-        assertThat(HostPrograms.look("containerd", "/opt/newer:/usr/bin", installed::contains))
+        assertThat(HostPrograms.search("containerd", "/opt/newer:/usr/bin", installed::contains))
                 .contains(Path.of("/opt/newer/containerd"));
-        assertThat(HostPrograms.look("containerd", "", installed::contains)).contains(Path.of("/usr/bin/containerd"));
-        assertThat(HostPrograms.look("containerd", "relative::.", Set.of(Path.of("relative/containerd"))::contains))
+        assertThat(HostPrograms.search("containerd", "", installed::contains)).contains(Path.of("/usr/bin/containerd"));
+        assertThat(HostPrograms.search("containerd", "relative::.", Set.of(Path.of("relative/containerd"))::contains))
                 .isEmpty();
     }
 
@@ -41,7 +41,7 @@ class HostProgramsTest {
                 Path.of("/usr/libexec/cni/host-local"),
                 Path.of("/usr/libexec/cni/portmap"));
 
-        assertThat(HostPrograms.lookForCniPlugins(installed::contains)).contains(Path.of("/usr/libexec/cni"));
-        assertThat(HostPrograms.lookForCniPlugins(_ -> false)).isEmpty();
+        assertThat(HostPrograms.searchCniPlugins(installed::contains)).contains(Path.of("/usr/libexec/cni"));
+        assertThat(HostPrograms.searchCniPlugins(_ -> false)).isEmpty();
     }
 }

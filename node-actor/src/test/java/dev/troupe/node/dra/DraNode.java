@@ -63,7 +63,7 @@ final class DraNode {
         dra.poll();
     }
 
-    void lookUntil(Callable<Boolean> condition) {
+    void pollUntil(Callable<Boolean> condition) {
         await().atMost(Duration.ofSeconds(60)).pollInSameThread().until(() -> {
             poll();
             return condition.call();
@@ -81,14 +81,14 @@ final class DraNode {
         FakeDriver driver = new FakeDriver(threads, name, version, endpoint);
         drivers.add(driver);
         driver.listen(folder.resolve("plugins_registry").resolve(socket));
-        lookUntil(() -> !driver.told.isEmpty());
+        pollUntil(() -> !driver.told.isEmpty());
         return driver;
     }
 
     /** A connected driver with one socket for everything. */
     FakeDriver driver(String name, String version, String socket) throws IOException {
         FakeDriver driver = announce(name, version, socket, "");
-        lookUntil(driver.health::isDone);
+        pollUntil(driver.health::isDone);
         return driver;
     }
 

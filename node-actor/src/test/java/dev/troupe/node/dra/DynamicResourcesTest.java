@@ -202,7 +202,7 @@ class DynamicResourcesTest {
         node.restart(Duration.ofSeconds(45));
         assertThat(node.dra.pods()).containsExactly("one");
         assertThat(devices(pod("one", "first"), 1)).containsExactly("example.com/gpu=first-b");
-        node.lookUntil(() -> node.dra.isConnected(GPU));
+        node.pollUntil(() -> node.dra.isConnected(GPU));
 
         assertRefused(pod("two", "second"), "device " + GPU + "/pool/a of ResourceClaim second is still prepared");
         prepare(pod("three", "admin"));
@@ -218,7 +218,7 @@ class DynamicResourcesTest {
         claim("c", gpu("a"), "one");
         prepare(pod("one", "c"));
         node.restart(Duration.ofSeconds(45));
-        node.lookUntil(() -> node.dra.isConnected(GPU));
+        node.pollUntil(() -> node.dra.isConnected(GPU));
         prepare(pod("one", "c"));
 
         assertThat(driver.calls).containsExactly("prepare shop/c", "prepare shop/c");
@@ -252,7 +252,7 @@ class DynamicResourcesTest {
         claim("nic", "'driver': 'nic.example.com', 'device': 'a'", "two");
         driver.mood = Mood.HANGS;
         CompletableFuture<Void> waiting = node.dra.prepare(pod("one", "c")).toCompletableFuture();
-        node.lookUntil(() -> !driver.calls.isEmpty());
+        node.pollUntil(() -> !driver.calls.isEmpty());
 
         prepare(pod("two", "nic"));
         release("two");
@@ -264,7 +264,7 @@ class DynamicResourcesTest {
     @Test
     void aCallHasATimeLimit() {
         node.restart(Duration.ofMillis(100));
-        node.lookUntil(() -> node.dra.isConnected(GPU));
+        node.pollUntil(() -> node.dra.isConnected(GPU));
         claim("c", gpu("a"), "one");
         driver.mood = Mood.HANGS;
 
@@ -293,7 +293,7 @@ class DynamicResourcesTest {
         FakeDriver updated = node.announce(GPU, "v1", "new.sock", "/var/lib/kubelet/plugins/dra.sock");
         prepare(pod("one", "c"));
         updated.listen(node.folder.resolve("plugins/dra.sock"));
-        node.lookUntil(updated.health::isDone);
+        node.pollUntil(updated.health::isDone);
         release("one");
         updated.leave();
         node.poll();
@@ -321,7 +321,7 @@ class DynamicResourcesTest {
                                 .setHealth(HealthStatus.UNHEALTHY)
                                 .setMessage("°".repeat(600)))
                         .build());
-        node.lookUntil(() -> !changed.isEmpty());
+        node.pollUntil(() -> !changed.isEmpty());
 
         assertThat(status(pod))
                 .isEqualTo(new Assignment.Status(

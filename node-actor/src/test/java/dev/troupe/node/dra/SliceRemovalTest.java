@@ -69,14 +69,14 @@ class SliceRemovalTest {
         FakeDriver driver = node.driver(GPU, "v1", "gpu.sock");
         slice("own", GPU, "n1");
         driver.crash();
-        node.lookUntil(() -> !node.dra.isConnected(GPU));
+        node.pollUntil(() -> !node.dra.isConnected(GPU));
         node.pass(Duration.ofSeconds(29));
         FakeDriver again = node.driver(GPU, "v1", "gpu.sock");
         node.pass(Duration.ofMinutes(5));
         assertThat(slices()).containsExactly("own");
 
         again.crash();
-        node.lookUntil(() -> !node.dra.isConnected(GPU));
+        node.pollUntil(() -> !node.dra.isConnected(GPU));
         node.pass(SliceRemoval.DELAY);
         assertThat(slices()).isEmpty();
     }
@@ -94,7 +94,7 @@ class SliceRemovalTest {
                 assertThat(node.dra.isConnected(GPU)).isFalse();
 
                 node.clock.advance(Duration.ofSeconds(11));
-                node.lookUntil(() -> node.dra.isConnected(GPU));
+                node.pollUntil(() -> node.dra.isConnected(GPU));
             }
         }
         node.pass(SliceRemoval.DELAY);

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.troupe.host.file.FileDigest;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.node.PackageFormat;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,27 +27,27 @@ class NodeUpgradesTest {
 
     private NodeUpgrades upgrades;
     private Path received;
-    private UpgradeOrder order;
+    private UpgradeRequest request;
 
     @BeforeEach
     void receive() throws IOException {
         upgrades = new NodeUpgrades(data, data.resolve("ready"), installer);
         received = Files.writeString(upgrades.inbox(7), "package");
-        order = new UpgradeOrder(FileDigest.sha256(received), false, false, 60);
+        request = new UpgradeRequest(FileDigest.sha256(received), false, false, 60);
     }
 
     @Test
     void aDamagedPackageStartsNothing() throws IOException {
         Files.writeString(received, "pack");
-        assertThatThrownBy(() -> upgrades.install(order, received)).hasMessageContaining("not " + order.sha256());
+        assertThatThrownBy(() -> upgrades.install(request, received)).hasMessageContaining("not " + request.sha256());
         assertThat(installer.running).isFalse();
         assertThat(upgrades.status().job()).isNull();
     }
 
     @Test
     void oneJobRunsAtATimeAndAStoppedOneIsReported() throws IOException {
-        upgrades.install(order, received);
-        assertThat(requireNonNull(upgrades.status().job()).order()).isEqualTo(order);
+        upgrades.install(request, received);
+        assertThat(requireNonNull(upgrades.status().job()).order()).isEqualTo(request);
         assertThatThrownBy(() -> upgrades.inbox(7)).hasMessageContaining("in progress");
         assertThatThrownBy(() -> upgrades.proceed("another")).hasMessageContaining("is not another");
 
@@ -57,13 +57,13 @@ class NodeUpgradesTest {
 
     @Test
     void anInstallationByHandEndsTheWayBack() throws IOException {
-        Files.writeString(data.resolve("upgrade/installed"), order.sha256() + " 1\n");
+        Files.writeString(data.resolve("upgrade/installed"), request.sha256() + " 1\n");
         Files.createDirectory(data.resolve("upgrade/previous"));
         assertThat(upgrades.status().canGoBack()).isTrue();
 
         installer.fingerprint = "2";
         assertThat(upgrades.status().installed()).isEmpty();
-        assertThatThrownBy(() -> upgrades.rollBack(order)).hasMessageContaining("has not kept a program");
+        assertThatThrownBy(() -> upgrades.rollBack(request)).hasMessageContaining("has not kept a program");
     }
 
     @ParameterizedTest

@@ -114,7 +114,7 @@ public final class PluginWiring implements NetworkPlugins {
     /** The plugin is a further program at the start of every pod, so a node gets it with the first pod that needs it. */
     private String limit(Map<String, String> annotations) throws IOException {
         // Otherwise no pod could start or end any more.
-        if (HostPrograms.lookForCniPlugins()
+        if (HostPrograms.searchCniPlugins()
                 .filter(folder -> Files.isExecutable(folder.resolve(PluginChain.BANDWIDTH)))
                 .isEmpty()) {
             throw new IOException("the pod's bandwidth cannot be limited: the standard CNI plugins of this node lack "

@@ -36,51 +36,51 @@ public record EndpointSettings(Config config) {
     }
 
     /**
-     * The values that an order asks for, by path.
+     * The values that a request asks for, by path.
      *
      * @throws IllegalArgumentException if this node cannot serve the endpoint
      */
-    public Map<String, Object> wanted(EndpointOrder order) {
-        Matcher parts = HOST_AND_PORT.matcher(order.endpoint());
+    public Map<String, Object> wanted(EndpointRequest request) {
+        Matcher parts = HOST_AND_PORT.matcher(request.endpoint());
         if (!parts.matches()) {
-            throw new IllegalArgumentException("not the address of an API, HOST:PORT: " + order.endpoint());
+            throw new IllegalArgumentException("not the address of an API, HOST:PORT: " + request.endpoint());
         }
-        boolean announced = !order.shared().isEmpty();
+        boolean announced = !request.shared().isEmpty();
         String own = NodeConfig.from(config).address();
         int port = config.getInt("troupe.api.port");
         if (announced
                 && MachineNetwork.linksOfDevice(own).stream()
-                        .noneMatch(link -> link.contains(IpAddress.parse(order.shared())))) {
+                        .noneMatch(link -> link.contains(IpAddress.parse(request.shared())))) {
             throw new IllegalArgumentException(
-                    order.shared() + " cannot be announced: it is not in the network of " + own);
+                    request.shared() + " cannot be announced: it is not in the network of " + own);
         }
         if (announced && Integer.parseInt(parts.group(2)) != port) {
             throw new IllegalArgumentException(
-                    order.endpoint() + " cannot be announced: the API of " + own + " has the port " + port);
+                    request.endpoint() + " cannot be announced: the API of " + own + " has the port " + port);
         }
         return new TreeMap<>(Map.of(
                 ENDPOINT,
-                order.endpoint(),
+                request.endpoint(),
                 SHARED,
-                order.shared(),
+                request.shared(),
                 NAMES,
                 SettingsFile.including(config, NAMES, parts.group(1)),
                 "troupe.joining.announced",
                 announced));
     }
 
-    /** Whether they are as an order asks. */
-    public boolean follow(EndpointOrder order) {
-        return wanted(order).entrySet().stream()
+    /** Whether they are as a request asks. */
+    public boolean follow(EndpointRequest request) {
+        return wanted(request).entrySet().stream()
                 .allMatch(entry -> config.getAnyRef(entry.getKey()).equals(entry.getValue()));
     }
 
     /** A kubeconfig that names another server than this node or a former endpoint stays as it is. */
-    public void moveKubeconfig(Path file, EndpointOrder order) throws IOException {
-        List<String> before = new ArrayList<>(order.replaces());
+    public void moveKubeconfig(Path file, EndpointRequest request) throws IOException {
+        List<String> before = new ArrayList<>(request.replaces());
         before.add(Authority.of(NodeConfig.from(config).address(), config.getInt("troupe.api.port")));
         if (Files.exists(file)) {
-            Kubeconfig.moveServer(file, before, order.endpoint());
+            Kubeconfig.moveServer(file, before, request.endpoint());
         }
     }
 }

@@ -255,7 +255,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
                 if (task != null) {
                     task.run();
                 }
-                lookForHole();
+                checkForHole();
             } catch (InterruptedException e) {
                 return; // closed
             } catch (RuntimeException e) {
@@ -295,7 +295,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
                 .toList();
     }
 
-    private void lookForHole() {
+    private void checkForHole() {
         // This node restarts instead of following the journal into another era.
         if (!sequencer.isBehind() || !continuity.isInEra(sequencer.holeEnd())) {
             holeAt = NO_HOLE;

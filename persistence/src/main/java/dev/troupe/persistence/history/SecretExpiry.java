@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 
 /** Decides for one sweep which rows of Secrets lose their content. It must see them from the newest to the oldest. */
 final class SecretExpiry {
-    /** How soon a deletion is looked at again if only the clock says that its time is over. */
+    /** How soon a deletion is checked again if only the clock says that its time is over. */
     private static final Duration DOUBT = Duration.ofMinutes(1);
 
     private final Duration keep;
@@ -48,7 +48,7 @@ final class SecretExpiry {
     /** Whether the row is to have no content. */
     boolean erases(Header row) {
         String name = row.persistenceId();
-        if (SecretErasure.isOrder(name)) {
+        if (SecretErasure.isRequest(name)) {
             requests.add(name);
         }
         if (row.isDeletion() && !erased.contains(name)) {
@@ -79,7 +79,7 @@ final class SecretExpiry {
     private boolean isKept(Header deletion) {
         return (keep.isPositive() || deletion.isPruned())
                 && !deletion.isErased()
-                && !SecretErasure.isOrder(deletion.persistenceId())
+                && !SecretErasure.isRequest(deletion.persistenceId())
                 && !requests.contains(SecretErasure.ALL.path())
                 && !requests.contains(SecretErasure.of(deletion.revision()).path())
                 && !isOver(deletion.revision(), deletion.written(), time(deletion));

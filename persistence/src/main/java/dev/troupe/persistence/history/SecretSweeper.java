@@ -48,7 +48,7 @@ public final class SecretSweeper implements AutoCloseable {
     private final Map<String, Instant> kept = new HashMap<>();
 
     private @Nullable Future<?> nextExpiry;
-    private boolean isOrdered;
+    private boolean isSweepRequested;
 
     /** @param keep how long deleted Secrets are kept */
     SecretSweeper(Supplier<SecretSweep> sweeps, Duration keep) {
@@ -90,7 +90,7 @@ public final class SecretSweeper implements AutoCloseable {
     /** Receives the rows that this node has stored. */
     public void committed(List<CommittedRow> rows) {
         for (CommittedRow row : rows) {
-            if (SecretErasure.isOrder(row.persistenceId())) {
+            if (SecretErasure.isRequest(row.persistenceId())) {
                 erasureRequested();
             } else if (deletesSecret(row)) {
                 deleted(row.persistenceId());
@@ -99,15 +99,15 @@ public final class SecretSweeper implements AutoCloseable {
     }
 
     private synchronized void erasureRequested() {
-        if (!isOrdered && !thread.isShutdown()) {
-            isOrdered = true;
-            thread.schedule(this::sweepOrdered, DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        if (!isSweepRequested && !thread.isShutdown()) {
+            isSweepRequested = true;
+            thread.schedule(this::sweepOnRequest, DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void sweepOrdered() {
+    private void sweepOnRequest() {
         synchronized (this) {
-            isOrdered = false;
+            isSweepRequested = false;
         }
         sweepAll();
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The indexes by controller find what a look at all objects and all subscriptions would find. */
+/** The indexes by controller find what a scan of all objects and all subscriptions would find. */
 class ControllerIndexTest {
     private static final List<String> NAMESPACES = List.of("a", "b");
     private static final List<String> CONTROLLERS = List.of("", "x", "y", "z");

@@ -49,7 +49,7 @@ public final class GarbageCollector implements Reconciler<ResourceKey> {
     private static final String FOREGROUND = "foregroundDeletion";
     private static final String ORPHAN = "orphan";
 
-    /** Each change of a dependent makes its terminating owner look at all of them, so an owner of many pauses. */
+    /** Each change of a dependent makes its terminating owner scan all of them, so an owner of many pauses. */
     private static final int MANY_DEPENDENTS = 500;
 
     /** The last changes of a kind may arrive after the deletion of its definition. */

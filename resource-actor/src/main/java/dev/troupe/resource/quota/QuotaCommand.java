@@ -53,7 +53,7 @@ public sealed interface QuotaCommand {
     /** The entity did not tell the result of a charged write. */
     record LookupFailed(long id) implements QuotaCommand {}
 
-    /** Time to look after charges without a result. */
+    /** Time to check the charges without a result. */
     record Tick() implements QuotaCommand {}
 
     /** Time to write the status of the quotas. */

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which Services select which pods. Both are indexed by labels, so that a change of one does not look at all of the
+ * Which Services select which pods. Both are indexed by labels, so that a change of one does not scan all of the
  * others. For one thread.
  */
 final class SelectedPods {

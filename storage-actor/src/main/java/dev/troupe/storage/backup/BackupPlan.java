@@ -12,7 +12,7 @@ import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
-import dev.troupe.storage.plan.CopyUnit;
+import dev.troupe.storage.plan.CopyGroup;
 import dev.troupe.storage.plan.VolumeContent;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,8 +165,8 @@ record BackupPlan(
             return Optional.empty();
         }
         List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
-        return CopyUnit.of(bound.local(), claims, nodeObjects, this::intervalOnceCreated)
-                .flatMap(unit -> follow(bound, unit));
+        return CopyGroup.of(bound.local(), claims, nodeObjects, this::intervalOnceCreated)
+                .flatMap(copyGroup -> follow(bound, copyGroup));
     }
 
     private Optional<Duration> intervalOnceCreated(LocalClaim claim) {
@@ -211,7 +211,7 @@ record BackupPlan(
         return policy.asksFor(VolumePolicy.BACKUP) ? Optional.of(FALLBACK_INTERVAL) : Optional.empty();
     }
 
-    private Optional<Write> follow(BackupSubject bound, CopyUnit unit) {
+    private Optional<Write> follow(BackupSubject bound, CopyGroup copyGroup) {
         List<VolumeCopy> backups = activeCopies(copies, Purpose.BACKUP);
         if (backups.size() > 1) {
             return Optional.of(discard(backups.getLast()));
@@ -220,16 +220,16 @@ record BackupPlan(
         if (home == null) {
             return Optional.empty();
         }
-        ObjectNode spec = unit.spec(home.name(), bound.local().volumeName());
+        ObjectNode spec = copyGroup.spec(home.name(), bound.local().volumeName());
         VolumeCopy backup = current().orElse(null);
-        BackupNode node = archiveFor(home, unit).orElse(null);
+        BackupNode node = archiveFor(home, copyGroup).orElse(null);
         // While the volume's node is away, another node could do no better, and the last backup's time would be lost.
         if (node != null && (backup == null || (home.isReady() && !isWellPlaced(backup, node, bound)))) {
             ObjectNode copy = draft("backup", Purpose.BACKUP, node, bound);
             Json.child(copy, "spec").setAll(spec.removeNulls());
             return Optional.of(create(copy));
         }
-        return backup == null || unit.isFollowedBy(backup, home.name())
+        return backup == null || copyGroup.isFollowedBy(backup, home.name())
                 ? Optional.empty()
                 : Optional.of(patch(backup, spec));
     }
@@ -240,8 +240,8 @@ record BackupPlan(
     }
 
     /** A new VolumeCopy makes a backup at once. So backups stay where they are, unless the volume moves to a node with a target. */
-    private Optional<BackupNode> archiveFor(BackupNode home, CopyUnit unit) {
-        for (String volume : unit.volumes()) {
+    private Optional<BackupNode> archiveFor(BackupNode home, CopyGroup copyGroup) {
+        for (String volume : copyGroup.volumes()) {
             VolumeCopy existing =
                     member(volume).orElseThrow().activeCopy(Purpose.BACKUP).orElse(null);
             if (existing == null) {
@@ -253,7 +253,9 @@ record BackupPlan(
                 return Optional.of(node);
             }
         }
-        return home.canBegin() ? Optional.of(home) : anyArchive(unit.volumes().getFirst());
+        return home.canBegin()
+                ? Optional.of(home)
+                : anyArchive(copyGroup.volumes().getFirst());
     }
 
     /** The volumes of workers are spread over the control nodes. */

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Executes one {@link CopyPlan} for a unit, and reports to its orders. Blocks. */
+/** Executes one {@link CopyPlan} for a group, and reports to its VolumeCopies. Blocks. */
 final class CopyAttempt implements IncomingBlocks.Progress {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyAttempt.class);
@@ -38,31 +38,31 @@ final class CopyAttempt implements IncomingBlocks.Progress {
     private final NodeCopies.Parts node;
     private final CopyFiles files;
     private final CopyReceiver receiver;
-    private final List<VolumeCopy> unit;
+    private final List<VolumeCopy> group;
 
-    /** By the order's name: its status in the API, and what the next report adds. */
+    /** By the copy's name: its status in the API, and what the next report adds. */
     private final Map<String, ObjectNode> reported = new HashMap<>();
 
     private final Map<String, ObjectNode> facts = new HashMap<>();
     private Instant progressDue;
 
-    CopyAttempt(NodeCopies.Parts node, CopyFiles files, CopyReceiver receiver, List<VolumeCopy> unit) {
+    CopyAttempt(NodeCopies.Parts node, CopyFiles files, CopyReceiver receiver, List<VolumeCopy> group) {
         this.node = node;
         this.files = files;
         this.receiver = receiver;
-        this.unit = unit;
+        this.group = group;
         this.progressDue = node.clock().instant().plus(PROGRESS);
     }
 
     CopyPlan plan() throws IOException {
         List<CopyPlan.Member> members = new ArrayList<>();
-        for (VolumeCopy copy : unit) {
+        for (VolumeCopy copy : group) {
             boolean hasVolume = !copy.volume().isEmpty()
                     && node.volumes().find(copy.volume(), copy.form()).isPresent();
             members.add(new CopyPlan.Member(copy, files.state(copy), hasVolume));
         }
         boolean usesTarget =
-                unit.getFirst().purpose() == Purpose.BACKUP && unit.getFirst().follows();
+                group.getFirst().purpose() == Purpose.BACKUP && group.getFirst().follows();
         return CopyPlan.of(
                 members,
                 node.copies(),
@@ -140,7 +140,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
     public void check() throws IOException {
         requireCurrent();
         if (node.clock().instant().isAfter(progressDue)) {
-            for (VolumeCopy copy : unit) {
+            for (VolumeCopy copy : group) {
                 ObjectNode progress = facts(copy).deepCopy();
                 if (progress.path("copiedBytes").asLong() > 0) {
                     progress.putNull("message");
@@ -159,21 +159,21 @@ final class CopyAttempt implements IncomingBlocks.Progress {
     }
 
     private boolean isCurrent() {
-        return unit.stream()
+        return group.stream()
                         .allMatch(copy -> node.feed()
                                 .find(VolumeCopy.key(copy.name()))
-                                .filter(order -> order.view()
+                                .filter(current -> current.view()
                                         .path("spec")
                                         .equals(copy.tree().path("spec")))
                                 .isPresent())
-                && !CopyPlan.yieldsToMove(unit, node.copies());
+                && !CopyPlan.yieldsToMove(group, node.copies());
     }
 
     void failed(Exception failure) {
         String text = Failures.text(failure);
         String message = text.substring(0, Math.min(text.length(), MAX_MESSAGE_LENGTH));
         boolean isCurrent = isCurrent();
-        for (VolumeCopy copy : unit) {
+        for (VolumeCopy copy : group) {
             LOG.atLevel(isCurrent && !copy.message().equals(message) ? Level.WARN : Level.DEBUG)
                     .log("cannot make the copy {} of a volume yet: {}", copy.name(), message);
             if (isCurrent) {

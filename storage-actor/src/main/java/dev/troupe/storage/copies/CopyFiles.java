@@ -120,7 +120,7 @@ public final class CopyFiles {
         if (copy.purpose() == VolumeCopy.Purpose.FORMER || copy.purpose() == VolumeCopy.Purpose.BACKUP) {
             return new CopyOnDisk.Absent();
         }
-        finishUnit();
+        finishGroup();
         Path file = file(copy.name()).orElse(null);
         boolean isStored =
                 copy.purpose() == VolumeCopy.Purpose.SNAPSHOT || copy.purpose() == VolumeCopy.Purpose.STANDBY;
@@ -140,21 +140,21 @@ public final class CopyFiles {
         }
     }
 
-    /** Makes the drafts of all copies a version. A record lets the node finish that after a crash, so a unit never shows two instants. */
-    synchronized void complete(List<CopyFolder> unit, long version) throws IOException {
-        finishUnit();
+    /** Makes the drafts of all copies a version. A record lets the node finish that after a crash, so a group never shows two instants. */
+    synchronized void complete(List<CopyFolder> group, long version) throws IOException {
+        finishGroup();
         StringBuilder record = new StringBuilder().append(version);
-        for (CopyFolder folder : unit) {
+        for (CopyFolder folder : group) {
             FileTrees.forceOne(folder.draft());
             FileTrees.forceOne(folder.path());
             record.append('\n').append(folder.path().getFileName());
         }
         DurableFiles.createDirectories(places.copies());
         DurableFiles.write(completing(), DurableFiles.Access.PRIVATE, record.toString());
-        finishUnit();
+        finishGroup();
     }
 
-    synchronized void finishUnit() throws IOException {
+    synchronized void finishGroup() throws IOException {
         if (Files.exists(completing())) {
             List<String> record = Files.readAllLines(completing());
             long version = Long.parseLong(record.getFirst());

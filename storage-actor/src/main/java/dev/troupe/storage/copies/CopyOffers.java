@@ -38,9 +38,9 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
 
     record Offered(Wire.Offer offer, Reader reader) {}
 
-    /** @param unit the copy that was asked for, and then those that get the same instant */
-    Offered prepare(List<VolumeCopy> unit, Wire.Question question) throws IOException {
-        VolumeCopy copy = unit.getFirst();
+    /** @param group the copy that was asked for, and then those that get the same instant */
+    Offered prepare(List<VolumeCopy> group, Wire.Question question) throws IOException {
+        VolumeCopy copy = group.getFirst();
         if (!copy.sourceCopy().isEmpty()) {
             Path file = files.file(copy.sourceCopy()).orElse(null);
             return file == null
@@ -60,7 +60,7 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
         }
 
         InstantCopies.Taken taken = question.version() == Wire.NO_BASE
-                ? take(unit, question)
+                ? take(group, question)
                 : new InstantCopies.Taken(question.version(), 0);
         Path base = files.outgoing(question.standby().isEmpty() ? copy.name() : question.standby(), content(copy))
                 .file(question.base());
@@ -72,23 +72,23 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
         return node.volumes().require(copy.sourceVolume(), copy.form());
     }
 
-    private InstantCopies.Taken take(List<VolumeCopy> unit, Wire.Question question) throws IOException {
+    private InstantCopies.Taken take(List<VolumeCopy> group, Wire.Question question) throws IOException {
         List<InstantCopies.Target> targets = new ArrayList<>();
         Set<Long> newest = new HashSet<>();
         long bytes = 0;
-        for (VolumeCopy copy : unit) {
+        for (VolumeCopy copy : group) {
             CopyFolder folder = files.outgoing(copy.name(), content(copy));
             targets.add(new InstantCopies.Target(copy, folder, folder.newest().map(folder::file)));
             newest.add(folder.newest().orElse(0L));
             bytes += question.room() == Long.MAX_VALUE ? 0 : CopyPrograms.usedBytes(content(copy));
         }
         long last = Collections.max(newest);
-        if (newest.size() == 1 && awaitsStoring(unit.getFirst(), last)) {
-            return new InstantCopies.Taken(last, unit.getFirst().pause().toMillis());
+        if (newest.size() == 1 && awaitsStoring(group.getFirst(), last)) {
+            return new InstantCopies.Taken(last, group.getFirst().pause().toMillis());
         }
         if (bytes > question.room()) {
             throw new IOException(
-                    "the disk of " + unit.getFirst().node() + " is too full for a copy of " + (bytes >> 20) + " MiB");
+                    "the disk of " + group.getFirst().node() + " is too full for a copy of " + (bytes >> 20) + " MiB");
         }
 
         InstantCopies.Taken taken = snapshots.take(targets);
@@ -135,9 +135,9 @@ record CopyOffers(NodeCopies.Parts node, CopyFiles files, InstantCopies snapshot
 
     private Offered backup(String name) throws IOException {
         VolumeCopy found = node.copies().stream()
-                .filter(order -> order.name().equals(name)
-                        && !order.sourceBackup().isEmpty()
-                        && order.contentTime().isPresent())
+                .filter(copy -> copy.name().equals(name)
+                        && !copy.sourceBackup().isEmpty()
+                        && copy.contentTime().isPresent())
                 .findFirst()
                 .orElseThrow(() -> new IOException("the node does not have the copy " + name));
         Instant time = found.contentTime().orElseThrow();

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
-/** Gets the content for a unit of copies. A transfer that is cut leaves its draft, and the next one gets only the rest. */
+/** Gets the content for a group of copies. A transfer that is cut leaves its draft, and the next one gets only the rest. */
 final class CopyReceiver {
 
     /** A move repeats its transfer until it is this small, because the pods wait for the one after it. */
@@ -57,14 +57,14 @@ final class CopyReceiver {
     }
 
     /** Gives all copies a new version. Their last one stays until then, unless it is that of a move. Returns the pods' pause. */
-    long refresh(List<VolumeCopy> unit, Progress progress) throws IOException {
-        VolumeCopy first = unit.getFirst();
+    long refresh(List<VolumeCopy> group, Progress progress) throws IOException {
+        VolumeCopy first = group.getFirst();
         if (first.sourceNode().equals(node.name()) && first.sourceCopy().isEmpty()) {
-            return take(unit);
+            return take(group);
         }
         Optional<Path> own = first.sourceNode().equals(node.name()) ? files.file(first.sourceCopy()) : Optional.empty();
         if (own.isPresent()
-                && unit.size() == 1
+                && group.size() == 1
                 && ImagePaths.canShare(own.get(), folder(first).draft())) {
             Blocks.copy(own.get(), folder(first).draft(), node.pool());
             files.complete(List.of(folder(first)), CopyFiles.version(own.get()));
@@ -76,7 +76,7 @@ final class CopyReceiver {
                 && first.sourceCopy().isEmpty();
         long before = Long.MAX_VALUE;
         for (int round = 1; ; round++) {
-            Wire.Offer offer = receive(unit, progress);
+            Wire.Offer offer = receive(group, progress);
             long bytes = (long) offer.blocks().cardinality() * BLOCK_BYTES;
             if (!converges
                     || offer.version() == CopyOnDisk.INCONSISTENT
@@ -89,9 +89,9 @@ final class CopyReceiver {
         }
     }
 
-    private long take(List<VolumeCopy> unit) throws IOException {
+    private long take(List<VolumeCopy> group) throws IOException {
         List<InstantCopies.Target> targets = new ArrayList<>();
-        for (VolumeCopy copy : unit) {
+        for (VolumeCopy copy : group) {
             CopyFolder folder = files.of(copy, node.volumes().find(copy.sourceVolume(), copy.form()));
             targets.add(new InstantCopies.Target(copy, folder, earlier(copy).file()));
         }
@@ -101,41 +101,41 @@ final class CopyReceiver {
     }
 
     /** Streams the volumes to the target, which is asked first, so that no pod waits for a backup that cannot be stored. */
-    List<Wire.Offer> backUp(List<VolumeCopy> unit, Progress progress) throws IOException {
+    List<Wire.Offer> backUp(List<VolumeCopy> group, Progress progress) throws IOException {
         VolumeArchive archive = node.requireArchive();
         archive.prepare();
-        List<Base> bases = Collections.nCopies(unit.size(), NO_BASE);
+        List<Base> bases = Collections.nCopies(group.size(), NO_BASE);
         List<Wire.Offer> offers = new ArrayList<>();
-        for (VolumeCopy copy : unit) {
-            Wire.Offer offer = nextOffer(unit, bases, Long.MAX_VALUE, offers, progress);
+        for (VolumeCopy copy : group) {
+            Wire.Offer offer = nextOffer(group, bases, Long.MAX_VALUE, offers, progress);
             archive.store(
                     copy, new IncomingBlocks(line(copy, progress), offer, null), Instant.ofEpochMilli(offer.version()));
         }
         return offers;
     }
 
-    /** @throws IOException unless the source could send the unit now */
-    void requireSource(List<VolumeCopy> unit, Progress progress) throws IOException {
-        nextOffer(unit, Collections.nCopies(unit.size(), NO_BASE), Long.MAX_VALUE, new ArrayList<>(), progress);
+    /** @throws IOException unless the source could send the group now */
+    void requireSource(List<VolumeCopy> group, Progress progress) throws IOException {
+        nextOffer(group, Collections.nCopies(group.size(), NO_BASE), Long.MAX_VALUE, new ArrayList<>(), progress);
     }
 
     /** Returns the offer for the first copy. */
-    private Wire.Offer receive(List<VolumeCopy> unit, Progress progress) throws IOException {
+    private Wire.Offer receive(List<VolumeCopy> group, Progress progress) throws IOException {
         node.pool().requireRoom(0);
         List<Base> bases = new ArrayList<>();
         List<CopyFolder> folders = new ArrayList<>();
         long room = node.pool().budget().obtainableBytes();
-        for (VolumeCopy copy : unit) {
+        for (VolumeCopy copy : group) {
             folders.add(folder(copy));
             bases.add(base(copy, folders.getLast()));
             Optional<Path> file = bases.getLast().file();
             room += file.isPresent() ? CopyPrograms.usedBytes(file.get()) : 0;
         }
         List<Wire.Offer> offers = new ArrayList<>();
-        for (int i = 0; i < unit.size(); i++) {
-            Wire.Offer offer = nextOffer(unit, bases, room, offers, progress);
-            startDraft(unit.get(i), bases.get(i), folders.get(i));
-            fill(line(unit.get(i), progress), offer, folders.get(i).draft());
+        for (int i = 0; i < group.size(); i++) {
+            Wire.Offer offer = nextOffer(group, bases, room, offers, progress);
+            startDraft(group.get(i), bases.get(i), folders.get(i));
+            fill(line(group.get(i), progress), offer, folders.get(i).draft());
         }
         files.complete(folders, offers.getFirst().version());
         return offers.getFirst();
@@ -143,13 +143,13 @@ final class CopyReceiver {
 
     /** Adds the offer for the next copy. With the first, the source takes the instant for all. */
     private Wire.Offer nextOffer(
-            List<VolumeCopy> unit, List<Base> bases, long room, List<Wire.Offer> offers, Progress progress)
+            List<VolumeCopy> group, List<Base> bases, long room, List<Wire.Offer> offers, Progress progress)
             throws IOException {
-        VolumeCopy copy = unit.get(offers.size());
+        VolumeCopy copy = group.get(offers.size());
         Base base = bases.get(offers.size());
         Map<String, Long> others = new TreeMap<>();
-        for (int i = offers.size() + 1; i < unit.size(); i++) {
-            others.put(unit.get(i).name(), bases.get(i).version());
+        for (int i = offers.size() + 1; i < group.size(); i++) {
+            others.put(group.get(i).name(), bases.get(i).version());
         }
         long version = offers.isEmpty() ? Wire.NO_BASE : offers.getFirst().version();
         offers.add(line(copy, progress)

@@ -55,7 +55,7 @@ final class CopySender implements VolumeExchange {
             return offer.state() == Future.State.SUCCESS ? Optional.of(offer.resultNow()) : Optional.empty();
         }
 
-        /** For the copy itself, or for another of its unit. */
+        /** For the copy itself, or for another of its group. */
         boolean isFor(String name) {
             return copy.name().equals(name) || question.others().containsKey(name);
         }
@@ -114,7 +114,7 @@ final class CopySender implements VolumeExchange {
                         VolumeCopy.key(name), "it does not let " + caller + " copy from " + node.name()));
     }
 
-    /** The order as the API has it now, if it reads from this node. */
+    /** The VolumeCopy as the API has it now, if it reads from this node. */
     private Optional<VolumeCopy> current(String name) {
         try {
             return Optional.of(new VolumeCopy(node.objects()
@@ -173,10 +173,10 @@ final class CopySender implements VolumeExchange {
         if (last != null) {
             last.close();
         }
-        List<VolumeCopy> unit = Stream.concat(
+        List<VolumeCopy> group = Stream.concat(
                         Stream.of(copy), question.others().keySet().stream().map(name -> allowed(copy.node(), name)))
                 .toList();
-        if (CopyAgenda.groups(unit).size() > 1
+        if (CopyAgenda.groups(group).size() > 1
                 || question.others().containsKey(copy.name())
                 || (!question.standby().isEmpty()
                         && !allowed(copy.node(), question.standby())
@@ -184,7 +184,7 @@ final class CopySender implements VolumeExchange {
                                 .equals(copy.sourceVolume()))) {
             throw ApiException.badRequest("the request names a copy that does not belong to " + copy.name());
         }
-        return offers.prepare(unit, question);
+        return offers.prepare(group, question);
     }
 
     private byte[] blocks(VolumeCopy copy, ByteBuffer request) throws IOException {

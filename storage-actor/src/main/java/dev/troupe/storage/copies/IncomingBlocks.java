@@ -26,11 +26,11 @@ final class IncomingBlocks implements VolumeBlocks {
     private static final long POLL_MILLIS = 200;
     private static final long OF_ZEROS = Blocks.checksum(new byte[BLOCK_BYTES]);
 
-    /** Follows the transfers of a unit. */
+    /** Follows the transfers of a group. */
     interface Progress {
         void at(VolumeCopy copy, long copiedBytes, long totalBytes);
 
-        /** @throws IOException if the orders have changed */
+        /** @throws IOException if the VolumeCopies have changed */
         void check() throws IOException;
     }
 

@@ -148,7 +148,7 @@ public final class NodeCopies {
         }
         try {
             for (PoolFolder pool : node.pool().existing()) {
-                lookAfter(pool);
+                maintain(pool);
             }
             sender.tidy();
             pauses.tidy();
@@ -159,9 +159,9 @@ public final class NodeCopies {
         }
     }
 
-    private static void lookAfter(PoolFolder pool) {
+    private static void maintain(PoolFolder pool) {
         try {
-            pool.lookAfter();
+            pool.maintain();
         } catch (IOException e) {
             LOG.warn("cannot enlarge a pool: {}", Failures.text(e));
         }
@@ -284,7 +284,7 @@ public final class NodeCopies {
         Optional<Path> draft = files.find(copy.name()).map(CopyFolder::draft).filter(Files::exists);
         if (draft.isPresent() && reserve(List.of(copy))) {
             try {
-                files.finishUnit();
+                files.finishGroup();
                 ImagePaths.delete(draft.get());
                 releaseSpace();
             } finally {

@@ -180,7 +180,7 @@ public final class PoolFolder {
     }
 
     /** Checks its health, and enlarges it so that the disk fills up first: only the disk has a budget. */
-    void lookAfter() throws IOException {
+    void maintain() throws IOException {
         if (writable().isEmpty() || !Files.exists(file)) {
             return;
         }

@@ -36,10 +36,10 @@ final class Wire {
      * @param attempt stays the same while the receiver waits for this offer
      * @param base the version that the receiver has
      * @param isLast whether the volume must be closed and unused
-     * @param version one that was taken with another copy of the unit; {@link #NO_BASE} for a new one
-     * @param room how many bytes the unit may have
+     * @param version one that was taken with another copy of the group; {@link #NO_BASE} for a new one
+     * @param room how many bytes the group may have
      * @param standby the standby copy whose version the base is; empty if it is the copy's own
-     * @param others the bases of the unit's other copies, by their names
+     * @param others the bases of the group's other copies, by their names
      */
     record Question(
             long attempt,

@@ -217,7 +217,7 @@ public final class CsiVolumes {
     }
 
     /** Unstages what could not be unstaged before, and enlarges the file systems of mounted volumes that have grown. */
-    public void lookAfterVolumes() {
+    public void reconcileVolumes() {
         try {
             VolumeRecord.in(records.leftovers()).forEach(this::unstageLeftover);
             for (VolumeRecord memory : records.all()) {

@@ -110,11 +110,11 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
     }
 
     /** Whether each node that could run this controller can replace several volumes in one operation. */
-    boolean replacesUnits() {
+    boolean replacesGroups() {
         return nodes().stream()
                 .filter(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL))
                 .filter(node -> !isFenced(node.key().name()))
-                .allMatch(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.VOLUME_UNITS));
+                .allMatch(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.VOLUME_GROUPS));
     }
 
     /** The operation that has started on the volume, and has not let go of it. */

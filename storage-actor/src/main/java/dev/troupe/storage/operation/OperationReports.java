@@ -45,7 +45,7 @@ record OperationReports(Facts facts, VolumeOperation operation) {
         if (status.path("copiedBytes").asLong() == copied
                 && status.path("totalBytes").asLong() == total) {
             Duration limit = operation.isDrain() && !cause.isEmpty() ? OperationRun.TIMEOUT : TIMEOUT;
-            return await(work + cause, facts.replacesUnits() ? limit : TRANSFER_TIMEOUT);
+            return await(work + cause, facts.replacesGroups() ? limit : TRANSFER_TIMEOUT);
         }
         return new NextStep.Report(
                 operation,

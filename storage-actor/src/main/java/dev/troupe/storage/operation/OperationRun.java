@@ -154,12 +154,12 @@ final class OperationRun {
 
     /** First leaves out the other volumes that still have content, unless somebody wants them restored. */
     private Optional<NextStep> fetch() {
-        OperationUnit unit = new OperationUnit(facts, operation, first());
+        OperationGroup operationGroup = new OperationGroup(facts, operation, first());
         ArrayNode others = Json.array();
         claims.stream()
                 .skip(1)
-                .filter(claim ->
-                        copies.formerPhase(claim.volumeName()) != VolumeCopy.Phase.READY || unit.isRequested(claim))
+                .filter(claim -> copies.formerPhase(claim.volumeName()) != VolumeCopy.Phase.READY
+                        || operationGroup.isRequested(claim))
                 .forEach(claim -> others.add(claim.volumeName()));
         if (copies.fetched().isEmpty() && others.size() < claims.size() - 1) {
             return Optional.of(new NextStep.Report(operation, Json.object().set("otherVolumeNames", others)));
@@ -271,8 +271,8 @@ final class OperationRun {
                 return copies.createIncoming(claim, Purpose.MOVE); // it adopts what the target has
             }
             if (view(copy).install() == Install.NOT_YET) {
-                ObjectNode order = Json.object().put("install", Words.of(isMove ? Install.LATEST : Install.AS_IT_IS));
-                return NextStep.spec(copy, copies.usesStandby() ? order.put("pooled", true) : order);
+                ObjectNode change = Json.object().put("install", Words.of(isMove ? Install.LATEST : Install.AS_IT_IS));
+                return NextStep.spec(copy, copies.usesStandby() ? change.put("pooled", true) : change);
             }
         }
         if (!copies.allAre(VolumeCopy.Phase.INSTALLED)) {

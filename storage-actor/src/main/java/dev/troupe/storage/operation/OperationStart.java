@@ -33,7 +33,7 @@ final class OperationStart {
     private final LocalClaim claim;
     private final String home;
     private final String asked;
-    private final OperationUnit unit;
+    private final OperationGroup operationGroup;
     private final List<LocalClaim> claims;
 
     private OperationStart(Facts facts, VolumeOperation operation, LocalClaim claim) {
@@ -43,8 +43,8 @@ final class OperationStart {
         this.group = facts.group(claim);
         this.home = facts.home(claim.volume());
         this.asked = operation.spec("nodeName");
-        this.unit = new OperationUnit(facts, operation, claim);
-        this.claims = operation.type() == Type.MOVE ? group : unit.claims();
+        this.operationGroup = new OperationGroup(facts, operation, claim);
+        this.claims = operation.type() == Type.MOVE ? group : operationGroup.claims();
     }
 
     /** Decides for one operation of the namespace at a time, so that no two get the same volume. */
@@ -85,7 +85,7 @@ final class OperationStart {
                         + owner.get().object().key().name());
             }
         }
-        return unit.doneBy().flatMap(this::confirm).orElseGet(this::begin);
+        return operationGroup.doneBy().flatMap(this::confirm).orElseGet(this::begin);
     }
 
     /** Empty if the node has lost the volume since the earlier operation. */
@@ -177,7 +177,7 @@ final class OperationStart {
 
     /** Returns why the claim's snapshot cannot be used, if that is so. */
     private Optional<String> addSnapshot(NextStep.Report start, LocalClaim of) {
-        String name = unit.snapshot(of);
+        String name = operationGroup.snapshot(of);
         ResourceKey key = new ResourceKey(Facts.SNAPSHOTS, operation.claim().namespace(), name);
         StoredObject snapshot = facts.feed().find(key).orElse(null);
         if (snapshot == null || snapshot.header().terminating()) {

@@ -15,7 +15,7 @@ import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
 import dev.troupe.storage.plan.ClaimUsers;
-import dev.troupe.storage.plan.CopyUnit;
+import dev.troupe.storage.plan.CopyGroup;
 import dev.troupe.storage.plan.VolumeContent;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +58,7 @@ final class Standby {
         if (claim == null) {
             // A volume without a claim keeps its copy, but the other volumes of its group must not wait for it.
             for (VolumeCopy copy : copies) {
-                if (!copy.unit().isEmpty()) {
+                if (!copy.groupName().isEmpty()) {
                     return change(facts, copy, Json.object().putNull("unit").putNull("unitSize"));
                 }
             }
@@ -90,7 +90,7 @@ final class Standby {
         if (facts.isFenced(home)) {
             return claim.policy().promotesAutomatically() ? promote() : check();
         }
-        Optional<CopyUnit> wanted = CopyUnit.of(claim, group, facts.nodes(), this::interval);
+        Optional<CopyGroup> wanted = CopyGroup.of(claim, group, facts.nodes(), this::interval);
         if (wanted.isPresent()) {
             return keep(wanted.get());
         }
@@ -99,7 +99,7 @@ final class Standby {
         return mayDiscard ? discard(facts, copies.getFirst()) : check();
     }
 
-    /** Whether the volume has got other content since the copy was ordered, and no snapshot has the former one. */
+    /** Whether the volume has got other content since the copy was requested, and no snapshot has the former one. */
     private boolean mayHaveLostWrites(VolumeCopy copy) {
         if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW)) {
             return true;
@@ -160,7 +160,7 @@ final class Standby {
                     "The standby copy is not promoted, because the backup is newer."
                             + " Run troupe volume restore or troupe volume promote");
         }
-        // A failed attempt is repeated only with a changed order, or with newer content.
+        // A failed attempt is repeated only with a changed VolumeCopy, or with newer content.
         String name = VolumeOperation.name(
                 "promote",
                 copy.name(),
@@ -171,8 +171,8 @@ final class Standby {
                 : new NextStep.Create(key, VolumeOperation.draft(key, Type.PROMOTE, of.name()));
     }
 
-    private NextStep keep(CopyUnit unit) {
-        NodeChoice choice = choose(unit);
+    private NextStep keep(CopyGroup copyGroup) {
+        NodeChoice choice = choose(copyGroup);
         VolumeCopy best = useful(claim.volumeName())
                 .filter(copy -> choice.node().isEmpty() || copy.node().equals(choice.node()))
                 .findFirst()
@@ -184,12 +184,12 @@ final class Standby {
             }
         }
         if (best == null) {
-            return facts.isReady(home) ? create(unit, choice) : new NextStep.Wait(RECHECK);
+            return facts.isReady(home) ? create(copyGroup, choice) : new NextStep.Wait(RECHECK);
         }
         // If no node can take them all, the copies that exist must not wait for the others.
-        CopyUnit actual = choice.node().isEmpty()
-                ? new CopyUnit(membersOn(best.node(), unit), unit.hostnames(), unit.interval())
-                : unit;
+        CopyGroup actual = choice.node().isEmpty()
+                ? new CopyGroup(membersOn(best.node(), copyGroup), copyGroup.hostnames(), copyGroup.interval())
+                : copyGroup;
         return actual.isFollowedBy(best, home) ? check() : change(facts, best, actual.spec(home, claim.volumeName()));
     }
 
@@ -199,22 +199,22 @@ final class Standby {
                 && !best.contentTime().orElse(needed).isBefore(needed);
     }
 
-    private NodeChoice choose(CopyUnit unit) {
+    private NodeChoice choose(CopyGroup copyGroup) {
         List<String> present = Stream.concat(
-                        unit.volumes().stream(), group.stream().map(LocalClaim::volumeName))
+                        copyGroup.volumes().stream(), group.stream().map(LocalClaim::volumeName))
                 .flatMap(this::useful)
                 .map(VolumeCopy::node)
                 .distinct()
                 .toList();
         return present.stream()
-                .filter(node -> membersOn(node, unit).equals(unit.volumes()))
+                .filter(node -> membersOn(node, copyGroup).equals(copyGroup.volumes()))
                 .findFirst()
                 .map(node -> new NodeChoice(node, ""))
                 .orElseGet(() -> NodeChoice.of(facts, group, "", present));
     }
 
-    private List<String> membersOn(String node, CopyUnit unit) {
-        return unit.volumes().stream()
+    private List<String> membersOn(String node, CopyGroup copyGroup) {
+        return copyGroup.volumes().stream()
                 .filter(volume -> useful(volume).anyMatch(copy -> copy.node().equals(node)))
                 .toList();
     }
@@ -224,7 +224,7 @@ final class Standby {
         return all.stream().filter(copy -> !copy.node().equals(home) && !facts.isFenced(copy.node()));
     }
 
-    private NextStep create(CopyUnit unit, NodeChoice choice) {
+    private NextStep create(CopyGroup copyGroup, NodeChoice choice) {
         if (choice.node().isEmpty()) {
             return new NextStep.Warn(
                     claim.claim(), "NoStandby", "The volume has no standby copy, because " + choice.obstacle());
@@ -236,7 +236,7 @@ final class Standby {
                 choice.node(),
                 Long.toString(facts.feed().head()));
         ObjectNode copy = claim.draftCopy(name, VolumeCopy.Purpose.STANDBY, choice.node());
-        Json.child(copy, "spec").setAll(unit.spec(home, claim.volumeName()).removeNulls());
+        Json.child(copy, "spec").setAll(copyGroup.spec(home, claim.volumeName()).removeNulls());
         return new NextStep.Create(VolumeCopy.key(name), copy);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Takes and deletes the snapshots of local volumes, by orders to their nodes. It leaves those of other drivers alone. */
+/** Takes and deletes the snapshots of local volumes, through VolumeCopies for their nodes. It leaves those of other drivers alone. */
 public final class SnapshotController extends StepReconciler {
     private SnapshotController(Controller.Context context) {
         super(

@@ -72,7 +72,7 @@ class VolumeBackupControllerTest extends BackedUpVolume {
         start();
         awaitLive("BACKUP c1 w1");
         report(live().getFirst(), "message", "the target is full");
-        policy("30m"); // when the order follows, the controller has also seen the message
+        policy("30m"); // when the VolumeCopy follows, the controller has also seen the message
         await().until(() -> live().getFirst().interval().toMinutes() == 30);
         clock.advance(Duration.ofHours(4));
         policy("1h");
@@ -230,7 +230,8 @@ class VolumeBackupControllerTest extends BackedUpVolume {
                 tree -> tree.withObject("/spec/csi/volumeAttributes")
                         .put("local.troupe.dev/size-limit", "file-system"));
         start();
-        await().untilAsserted(() -> assertThat(live()).map(VolumeCopy::unit).containsExactly("", ""));
+        await().untilAsserted(
+                        () -> assertThat(live()).map(VolumeCopy::groupName).containsExactly("", ""));
     }
 
     @Test
@@ -244,18 +245,19 @@ class VolumeBackupControllerTest extends BackedUpVolume {
     }
 
     @Test
-    void theBackupsOfAPodAreOneUnitUntilAClaimLeaves() {
+    void theBackupsOfAPodAreOneGroupUntilAClaimLeaves() {
         node("c2", true, true);
         ResourceKey log = secondVolume();
         annotate(log, VolumePolicy.BACKUP, "5m");
         start();
         await().until(() -> live().size() == 2);
         assertThat(live())
-                .map(copy -> List.<Object>of(copy.node(), copy.unit(), copy.unitSize(), copy.interval()))
+                .map(copy -> List.<Object>of(copy.node(), copy.groupName(), copy.groupSize(), copy.interval()))
                 .containsOnly(
-                        List.of(live().getFirst().node(), live().getFirst().unit(), 2, Duration.ofMinutes(5)));
+                        List.of(live().getFirst().node(), live().getFirst().groupName(), 2, Duration.ofMinutes(5)));
         annotate(log, VolumePolicy.BACKUP, "off");
-        await().untilAsserted(() -> assertThat(live()).map(VolumeCopy::unit).containsExactly(""));
+        await().untilAsserted(
+                        () -> assertThat(live()).map(VolumeCopy::groupName).containsExactly(""));
     }
 
     @ParameterizedTest

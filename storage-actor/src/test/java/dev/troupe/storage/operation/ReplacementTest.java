@@ -114,7 +114,7 @@ class ReplacementTest {
     }
 
     @Test
-    void aStandbyGoesOnlyOnAClearOrder() {
+    void aStandbyGoesOnlyOnAClearRequest() {
         standby();
         cluster.annotate(OperatedCluster.claim("data"), VolumePolicy.STANDBY, "often");
         cluster.settle();

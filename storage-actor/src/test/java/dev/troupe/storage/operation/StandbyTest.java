@@ -104,20 +104,20 @@ class StandbyTest {
         cluster.cordon("n2", true);
         cluster.cordon("n3", true);
         policy("log", "1m");
-        assertThat(cluster.copies()).map(VolumeCopy::unitSize).containsExactly(1);
+        assertThat(cluster.copies()).map(VolumeCopy::groupSize).containsExactly(1);
         cluster.cordon(third, false);
         cluster.pass(Standby.RECHECK);
         policy("data", "");
         assertThat(cluster.copies())
                 .hasSize(2)
-                .map(copy -> List.<Object>of(copy.node(), copy.unit(), copy.unitSize(), copy.interval()))
-                .containsOnly(List.of(third, cluster.copies().getFirst().unit(), 2, standby.interval()));
+                .map(copy -> List.<Object>of(copy.node(), copy.groupName(), copy.groupSize(), copy.interval()))
+                .containsOnly(List.of(third, cluster.copies().getFirst().groupName(), 2, standby.interval()));
         policy("log", "off");
-        assertThat(cluster.copies()).map(VolumeCopy::unitSize).containsExactly(1);
+        assertThat(cluster.copies()).map(VolumeCopy::groupSize).containsExactly(1);
         policy("log", "1m");
         cluster.objects.erase(OperatedCluster.claim("log"));
         cluster.pass(Standby.RECHECK);
-        assertThat(cluster.copies()).map(VolumeCopy::unitSize).containsExactly(1, 1);
+        assertThat(cluster.copies()).map(VolumeCopy::groupSize).containsExactly(1, 1);
     }
 
     @Test

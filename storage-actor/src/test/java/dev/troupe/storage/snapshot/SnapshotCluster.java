@@ -131,12 +131,12 @@ final class SnapshotCluster implements AutoCloseable {
     }
 
     /** The one copy about which its node has said nothing yet. */
-    ResourceKey awaitOrder() {
+    ResourceKey awaitCopy() {
         return await().until(
                         () -> objects.committed(Resources.VOLUME_COPIES).stream()
                                 .filter(copy -> new VolumeCopy(copy.view()).phase() == VolumeCopy.Phase.PENDING)
                                 .toList(),
-                        orders -> orders.size() == 1)
+                        copies -> copies.size() == 1)
                 .getFirst()
                 .key();
     }

@@ -49,7 +49,7 @@ class SnapshotControllerTest {
     private Taken take() {
         cluster.installApi();
         ResourceKey snapshot = cluster.snapshot("first", OF_DATA);
-        ResourceKey copy = cluster.answer(cluster.awaitOrder(), "Ready", "");
+        ResourceKey copy = cluster.answer(cluster.awaitCopy(), "Ready", "");
         cluster.awaitField(snapshot, READY, "true");
         String content = "snapcontent-" + cluster.field(snapshot, "/metadata/uid");
         return new Taken(snapshot, ResourceKey.clusterScoped(ContentView.RESOURCE, content), copy);
@@ -85,7 +85,7 @@ class SnapshotControllerTest {
     void aClaimStaysUntilItsSnapshotIsTakenAndAFailureHasItsCause() {
         cluster.installApi();
         ResourceKey snapshot = cluster.snapshot("first", OF_DATA);
-        ResourceKey copy = cluster.answer(cluster.awaitOrder(), "Copying", "no space");
+        ResourceKey copy = cluster.answer(cluster.awaitCopy(), "Copying", "no space");
         cluster.objects.delete(claim);
         cluster.awaitField(
                 snapshot, "/status/error/message", "local.troupe.dev: the node n1 cannot copy yet: no space");
@@ -110,7 +110,7 @@ class SnapshotControllerTest {
 
         content(LocalVolumes.DRIVER, handle, "shop");
         ResourceKey found = cluster.snapshot("found", "source: {volumeSnapshotContentName: old}");
-        assertThat(cluster.awaitOrder()).isEqualTo(taken.copy());
+        assertThat(cluster.awaitCopy()).isEqualTo(taken.copy());
         assertThat(cluster.field(taken.copy(), "/spec/source/volumeName")).isEmpty();
         cluster.answer(taken.copy(), "Ready", "");
         cluster.awaitField(found, READY, "true");
@@ -146,7 +146,7 @@ class SnapshotControllerTest {
     void aLargerClaimOnAnotherNodeIsFilledBeforeItsSnapshotGoes() {
         Taken taken = take();
         ResourceKey restored = cluster.claim("restored", "n2", "2Gi", FROM_SNAPSHOT);
-        ResourceKey copy = cluster.awaitOrder();
+        ResourceKey copy = cluster.awaitCopy();
         assertThat(cluster.field(copy, "/spec/source/copyName"))
                 .isEqualTo(taken.copy().name());
         cluster.objects.delete(taken.snapshot());
@@ -168,7 +168,7 @@ class SnapshotControllerTest {
     void anInstalledCopyIsNotDiscardedIfItsClaimIsBoundDuringTheDecision() {
         ResourceKey clone =
                 cluster.claim("clone", "n2", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
-        ResourceKey copy = cluster.awaitOrder();
+        ResourceKey copy = cluster.awaitCopy();
         Map<ResourceKey, StoredObject> before = Stream.of(clone, ResourceKey.clusterScoped(Resources.NODES, "n2"))
                 .collect(toMap(key -> key, cluster.objects::existing));
         StoredObject installed =
@@ -222,7 +222,7 @@ class SnapshotControllerTest {
     void theCloneOfADeletedClaimIsDiscardedAndForgottenAWeekAfterItsNode() {
         ResourceKey clone =
                 cluster.claim("clone", "n2", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
-        ResourceKey copy = cluster.awaitOrder();
+        ResourceKey copy = cluster.awaitCopy();
         assertThat(cluster.field(copy, "/spec/source/volumeName"))
                 .isEqualTo(cluster.volumeOf(claim).name());
         cluster.objects.delete(clone);

@@ -47,7 +47,7 @@ class SnapshotScheduleControllerTest {
 
     private void answer(String time, String phase) {
         ResourceKey snapshot = new ResourceKey(SnapshotView.RESOURCE, "shop", "data-20260101-" + time);
-        ResourceKey copy = cluster.answer(cluster.awaitOrder(), phase, "");
+        ResourceKey copy = cluster.answer(cluster.awaitCopy(), phase, "");
         assertThat(cluster.field(copy, "/spec/expendable")).isEqualTo("true");
         if (phase.equals("Ready")) {
             cluster.awaitField(snapshot, "/status/readyToUse", "true");
@@ -60,7 +60,7 @@ class SnapshotScheduleControllerTest {
     void keepsTheNewestReadyOnesAndThoseOfOthers() {
         cluster.installApi();
         cluster.snapshot("mine", "source: {persistentVolumeClaimName: data}");
-        cluster.answer(cluster.awaitOrder(), "Ready", "");
+        cluster.answer(cluster.awaitCopy(), "Ready", "");
         cluster.annotate(claim, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
         answer("000000", "Ready");
         assertThat(VolumeHome.wantsPool(
@@ -114,7 +114,7 @@ class SnapshotScheduleControllerTest {
                     {apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot,
                      metadata: {namespace: shop, name: u%d, labels: {local.troupe.dev/created-by: undo}},
                      spec: {source: {persistentVolumeClaimName: data}}}""".formatted(i));
-            cluster.answer(cluster.awaitOrder(), "Ready", "");
+            cluster.answer(cluster.awaitCopy(), "Ready", "");
             pass(1);
         }
         awaitSnapshots("u1", "u2", "u3", "u4", "u5");
@@ -126,7 +126,7 @@ class SnapshotScheduleControllerTest {
                 .allMatch(snapshot -> snapshot.view().at("/status/readyToUse").asBoolean()));
     }
 
-    private List<VolumeCopy> awaitUnit(int size) {
+    private List<VolumeCopy> awaitGroup(int size) {
         return await().until(
                         () -> cluster.objects.committed(Resources.VOLUME_COPIES).stream()
                                 .map(copy -> new VolumeCopy(copy.view()))
@@ -134,13 +134,13 @@ class SnapshotScheduleControllerTest {
                                 .toList(),
                         all -> all.size() == size
                                 && all.stream()
-                                        .allMatch(copy -> copy.unitSize() == size
-                                                && copy.unit()
-                                                        .equals(all.getFirst().unit())));
+                                        .allMatch(copy -> copy.groupSize() == size
+                                                && copy.groupName()
+                                                        .equals(all.getFirst().groupName())));
     }
 
     @Test
-    void theSnapshotsOfAPodAreOneUnitThatWaitsForNoMissingMember() {
+    void theSnapshotsOfAPodAreOneGroupThatWaitsForNoMissingMember() {
         ResourceKey log = cluster.claim("log", "n1", "1Gi", "");
         cluster.awaitField(log, "/status/phase", "Bound");
         cluster.annotate(cluster.volumeOf(log), VolumeContent.KEY, VolumeContent.CREATED);
@@ -151,30 +151,30 @@ class SnapshotScheduleControllerTest {
         cluster.awaitEvent("VolumePolicyIncomplete", "the claim log");
         cluster.annotate(log, VolumePolicy.SNAPSHOTS, "every=1h,keep=2");
         cluster.installApi();
-        awaitUnit(2).forEach(copy -> cluster.answer(VolumeCopy.key(copy.name()), "Ready", ""));
+        awaitGroup(2).forEach(copy -> cluster.answer(VolumeCopy.key(copy.name()), "Ready", ""));
         cluster.objects.erase(pod);
         awaitReady(2);
         pass(10);
         for (String name : List.of("data", "log")) {
-            VolumeCopy order = awaitUnit(2).stream()
-                    .filter(copy -> copy.claim().endsWith(name))
+            VolumeCopy copy = awaitGroup(2).stream()
+                    .filter(member -> member.claim().endsWith(name))
                     .findFirst()
                     .orElseThrow();
             cluster.objects.delete(new ResourceKey(SnapshotView.RESOURCE, "shop", name + "-20260101-001000"));
-            cluster.awaitField(VolumeCopy.key(order.name()), "/spec/discard", "true");
+            cluster.awaitField(VolumeCopy.key(copy.name()), "/spec/discard", "true");
         }
-        awaitUnit(2);
+        awaitGroup(2);
         pass(1);
         cluster.annotate(log, VolumePolicy.SNAPSHOTS, "off");
-        assertThat(awaitUnit(1)).map(VolumeCopy::claim).containsExactly("shop/data");
-        cluster.answer(VolumeCopy.key(awaitUnit(1).getFirst().name()), "Ready", "");
+        assertThat(awaitGroup(1)).map(VolumeCopy::claim).containsExactly("shop/data");
+        cluster.answer(VolumeCopy.key(awaitGroup(1).getFirst().name()), "Ready", "");
         awaitReady(3);
         pass(1);
         cluster.annotate(log, VolumePolicy.SNAPSHOTS, "every=10m,keep=2");
-        awaitUnit(2);
+        awaitGroup(2);
         pass(10);
         cluster.objects.delete(log);
-        assertThat(awaitUnit(1)).map(VolumeCopy::claim).containsExactly("shop/data");
+        assertThat(awaitGroup(1)).map(VolumeCopy::claim).containsExactly("shop/data");
     }
 
     @Test

@@ -31,7 +31,7 @@ class FailedSeedsTest {
             1798924709710L);
 
     /**
-     * A move that separates a pod's volumes, undos to discarded data, a backup of half a unit, a standby copy that seems old,
+     * A move that separates a pod's volumes, undos to discarded data, a backup of half a group, a standby copy that seems old,
      * a restored move that deletes later writes, a snapshot of what a volume has left behind, a promotion that undo overlooks,
      * a report that a restoration takes back unseen, and a lost volume that counts as restored already.
      */

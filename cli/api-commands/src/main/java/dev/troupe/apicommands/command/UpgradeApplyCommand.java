@@ -8,7 +8,7 @@ import dev.troupe.apicommands.upgrade.RemoteNodes;
 import dev.troupe.apicommands.upgrade.RollingUpgrade;
 import dev.troupe.apicommands.upgrade.UpgradeProgress;
 import dev.troupe.host.terminal.TerminalStream;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -108,7 +108,7 @@ final class UpgradeApplyCommand implements Callable<Integer> {
         }
 
         int run(List<PackageFile> files, boolean rollback, boolean containerd) throws IOException {
-            UpgradeOrder order = new UpgradeOrder(
+            UpgradeRequest request = new UpgradeRequest(
                     files.getFirst().sha256(),
                     rollback,
                     containerd,
@@ -124,7 +124,7 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                 ChangedIngresses.lines(credentials).forEach(TerminalStream.messages(System.out));
             }
             try (RemoteNodes cluster = new RemoteNodes(credentials)) {
-                new RollingUpgrade(cluster, files, order, progress)
+                new RollingUpgrade(cluster, files, request, progress)
                         .ignoringPool(ignoresPool)
                         .run(nodes);
             }

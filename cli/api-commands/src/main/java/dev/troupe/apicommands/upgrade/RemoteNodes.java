@@ -14,7 +14,7 @@ import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.volume.copy.VolumePlace;
 import java.io.IOException;
@@ -132,10 +132,10 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
     }
 
     @Override
-    public UpgradeStatus begin(String node, UpgradeOrder order, Path file) throws IOException {
+    public UpgradeStatus begin(String node, UpgradeRequest upgrade, Path file) throws IOException {
         String query = "?sha256=%s&containerd=%s&timeoutSeconds=%s"
-                .formatted(order.sha256(), order.containerd(), order.timeoutSeconds());
-        RestRequest request = order.rollback()
+                .formatted(upgrade.sha256(), upgrade.containerd(), upgrade.timeoutSeconds());
+        RestRequest request = upgrade.rollback()
                 ? at(node).post(UpgradeStatus.PATH + "/rollback" + query)
                 : at(node).post(UpgradeStatus.PATH + "/install" + query).body(file);
         return send(node, request.timeout(UPLOAD_TIMEOUT));

@@ -6,7 +6,7 @@ import dev.troupe.apicommands.upgrade.UpgradeNodes.Refusal;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.PackageFormat;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.node.UpgradeStatus.Job;
 import dev.troupe.protocol.node.UpgradeStatus.Phase;
@@ -33,7 +33,7 @@ public final class RollingUpgrade {
 
     private final UpgradeNodes cluster;
     private final List<PackageFile> files;
-    private final UpgradeOrder order;
+    private final UpgradeRequest request;
     private final UpgradeProgress progress;
     private final UpgradeHealth health;
     private final Duration stepTimeout;
@@ -47,14 +47,15 @@ public final class RollingUpgrade {
 
     private boolean ignoresPool;
 
-    /** @param order what all nodes do; each gets it with the digest of its own package */
-    public RollingUpgrade(UpgradeNodes cluster, List<PackageFile> files, UpgradeOrder order, UpgradeProgress progress) {
+    /** @param request what all nodes do; each gets it with the digest of its own package */
+    public RollingUpgrade(
+            UpgradeNodes cluster, List<PackageFile> files, UpgradeRequest request, UpgradeProgress progress) {
         this.cluster = cluster;
         this.files = files;
-        this.order = order;
+        this.request = request;
         this.progress = progress;
         this.health = new UpgradeHealth(cluster);
-        Duration timeout = Duration.ofSeconds(order.timeoutSeconds());
+        Duration timeout = Duration.ofSeconds(request.timeoutSeconds());
         this.stepTimeout = Collections.min(List.of(TIMEOUT, timeout));
         this.longestRestart = timeout.multipliedBy(2).plus(TIMEOUT); // there and back
     }
@@ -78,7 +79,7 @@ public final class RollingUpgrade {
                 survey(node);
             }
             announce(nodes);
-            if (!order.rollback()) {
+            if (!request.rollback()) {
                 tryOnEachSystem(nodes);
             }
         } catch (IOException e) {
@@ -92,7 +93,7 @@ public final class RollingUpgrade {
             }
         }
         progress.say(
-                order.rollback()
+                request.rollback()
                         ? "none of these nodes has the package any more"
                         : "these nodes have the package. To go back: troupe upgrade rollback "
                                 + PackageChoice.paths(files));
@@ -105,8 +106,8 @@ public final class RollingUpgrade {
                     .filter(name -> fileOf(name).equals(file))
                     .toList();
             if (!names.isEmpty()) {
-                progress.say((order.rollback() ? "leaving " : "installing ") + file.path() + " (sha256 " + file.sha256()
-                        + ") on " + String.join(", ", names));
+                progress.say((request.rollback() ? "leaving " : "installing ") + file.path() + " (sha256 "
+                        + file.sha256() + ") on " + String.join(", ", names));
             }
         }
     }
@@ -115,8 +116,9 @@ public final class RollingUpgrade {
         return Objects.requireNonNull(chosen.get(node));
     }
 
-    private UpgradeOrder orderOf(String node) {
-        return new UpgradeOrder(fileOf(node).sha256(), order.rollback(), order.containerd(), order.timeoutSeconds());
+    private UpgradeRequest requestFor(String node) {
+        return new UpgradeRequest(
+                fileOf(node).sha256(), request.rollback(), request.containerd(), request.timeoutSeconds());
     }
 
     /** Control nodes come first, because they migrate the database; their leader last, so that it changes only once. */
@@ -127,7 +129,7 @@ public final class RollingUpgrade {
                 throw new IOException("there is no node " + name);
             }
         }
-        if (!order.rollback()) {
+        if (!request.rollback()) {
             refuseRetired(all, names);
         }
         String leader = progress.await(stepTimeout, cluster::journal)
@@ -135,7 +137,7 @@ public final class RollingUpgrade {
                 .orElse("");
         return all.stream()
                 .filter(node -> names.isEmpty() || names.contains(node.name()))
-                .sorted(Comparator.comparing((Node node) -> node.isControl() == order.rollback())
+                .sorted(Comparator.comparing((Node node) -> node.isControl() == request.rollback())
                         .thenComparing(node -> node.name().equals(leader))
                         .thenComparing(Node::name))
                 .toList();
@@ -162,7 +164,7 @@ public final class RollingUpgrade {
         String name = node.name();
         UpgradeStatus status = progress.await(stepTimeout, () -> status(name));
         PackageFormat format = status.format();
-        if (order.rollback()) {
+        if (request.rollback()) {
             chosen.put(name, PackageChoice.toLeave(files, status));
         } else if (format != null) {
             chosen.put(name, PackageChoice.toInstall(files, node, format));
@@ -204,7 +206,7 @@ public final class RollingUpgrade {
         progress.say(activity);
         UpgradeStatus status = progress.await(longestRestart, () -> idleOrOurs(name));
         if (!status.busy()) {
-            status = cluster.begin(name, orderOf(name), fileOf(name).path());
+            status = cluster.begin(name, requestFor(name), fileOf(name).path());
         }
         Job job = Objects.requireNonNull(status.job());
         while (job.phase() == Phase.CHECKING) {
@@ -224,7 +226,7 @@ public final class RollingUpgrade {
     }
 
     private void requireReadableVolumes(String node, UpgradeStatus status) throws IOException {
-        if (!order.rollback() || !status.previousLacksPool() || ignoresPool) {
+        if (!request.rollback() || !status.previousLacksPool() || ignoresPool) {
             return;
         }
         List<String> claims = progress.await(stepTimeout, () -> cluster.claimsInPool(node));
@@ -248,20 +250,22 @@ public final class RollingUpgrade {
 
     private boolean isThere(String node, UpgradeStatus status) {
         boolean hasPackage = status.installed().equals(fileOf(node).sha256());
-        return order.rollback() ? !hasPackage : hasPackage && !order.containerd();
+        return request.rollback() ? !hasPackage : hasPackage && !request.containerd();
     }
 
     private void take(Node node, String label) throws IOException {
         UpgradeStatus status = progress.await(longestRestart, () -> idleOrOurs(node.name()));
         if (!status.busy() && isThere(node.name(), status)) {
-            progress.say(label + (order.rollback() ? "does not have this package" : "has this package already"));
+            progress.say(label + (request.rollback() ? "does not have this package" : "has this package already"));
         } else {
             if (!status.busy()) {
                 awaitWell(node);
                 requireReadableVolumes(node.name(), status); // one may have entered the pool since the survey
-                progress.say(label + (order.rollback() ? "going back" : "sending the package"));
+                progress.say(label + (request.rollback() ? "going back" : "sending the package"));
                 status = cluster.begin(
-                        node.name(), orderOf(node.name()), fileOf(node.name()).path());
+                        node.name(),
+                        requestFor(node.name()),
+                        fileOf(node.name()).path());
             }
             follow(node, Objects.requireNonNull(status.job()), label);
         }
@@ -272,7 +276,7 @@ public final class RollingUpgrade {
     private UpgradeStatus idleOrOurs(String node) throws IOException {
         UpgradeStatus status = status(node);
         Job job = status.job();
-        if (job != null && status.busy() && !job.order().isSameWork(orderOf(node))) {
+        if (job != null && status.busy() && !job.order().isSameWork(requestFor(node))) {
             if (job.phase() == Phase.PREPARED) {
                 cluster.cancel(node, job.id()); // its command was probably interrupted
             }
@@ -283,7 +287,7 @@ public final class RollingUpgrade {
 
     /** A rollback may be the cure for an unhealthy cluster, so it does not ask. */
     private void awaitWell(Node node) throws IOException {
-        if (!order.rollback()) {
+        if (!request.rollback()) {
             progress.await(stepTimeout, () -> {
                 requireWell(node);
                 return true;
@@ -351,7 +355,7 @@ public final class RollingUpgrade {
     private void proceed(Node node, Job job) throws IOException {
         try {
             progress.await(stepTimeout, () -> {
-                if (!order.rollback()) {
+                if (!request.rollback()) {
                     requireWell(node);
                 }
                 if (node.isControl()) {
@@ -376,7 +380,7 @@ public final class RollingUpgrade {
 
     private String advice() {
         String again = "Repeat the command to continue.";
-        if (order.rollback() || done.isEmpty()) {
+        if (request.rollback() || done.isEmpty()) {
             return "Later nodes were not changed. " + again;
         }
         return "These nodes have the package: " + String.join(", ", done) + ". " + again

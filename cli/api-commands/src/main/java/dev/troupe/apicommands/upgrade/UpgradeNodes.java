@@ -1,7 +1,7 @@
 package dev.troupe.apicommands.upgrade;
 
 import dev.troupe.protocol.history.JournalMembers;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public interface UpgradeNodes {
     UpgradeStatus status(String node) throws IOException;
 
     /** Begins a job. The file is not sent for a rollback. */
-    UpgradeStatus begin(String node, UpgradeOrder order, Path file) throws IOException;
+    UpgradeStatus begin(String node, UpgradeRequest request, Path file) throws IOException;
 
     /** Lets a prepared job install its package. */
     void proceed(String node, String job) throws IOException;

@@ -99,13 +99,13 @@ final class TransferResources {
             if (!List.of("Container", "Pod").contains(Json.text(item, "type"))) {
                 continue;
             }
-            Quantity least = PodAmounts.parse(item.path("min")).get(need.resource);
-            if (least != null) {
-                min = min.higher(new Bound(need.amount(least), source + " demands at least " + least));
+            Quantity minimum = PodAmounts.parse(item.path("min")).get(need.resource);
+            if (minimum != null) {
+                min = min.higher(new Bound(need.amount(minimum), source + " demands at least " + minimum));
             }
-            Quantity most = PodAmounts.parse(item.path("max")).get(need.resource);
-            if (most != null) {
-                maxLimit = maxLimit.lower(new Bound(need.amount(most), source + " allows at most " + most));
+            Quantity maximum = PodAmounts.parse(item.path("max")).get(need.resource);
+            if (maximum != null) {
+                maxLimit = maxLimit.lower(new Bound(need.amount(maximum), source + " allows at most " + maximum));
             }
             Quantity factor =
                     PodAmounts.parse(item.path("maxLimitRequestRatio")).get(need.resource);

@@ -20,7 +20,7 @@ class ScenarioRunTest {
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final List<ChaosSpan> history = new CopyOnWriteArrayList<>();
     private final AtomicInteger broken = new AtomicInteger();
-    private final AtomicInteger mostBroken = new AtomicInteger();
+    private final AtomicInteger maxBroken = new AtomicInteger();
     private final AtomicInteger misses = new AtomicInteger();
     private RunProgress progress = new RunProgress(line -> {}, Duration.ofMinutes(1));
     private Runnable atBegin = () -> {};
@@ -56,7 +56,7 @@ class ScenarioRunTest {
         @Override
         public void inflict() {
             events.add("break " + node);
-            mostBroken.accumulateAndGet(broken.incrementAndGet(), Math::max);
+            maxBroken.accumulateAndGet(broken.incrementAndGet(), Math::max);
             atBegin.run();
         }
 
@@ -91,7 +91,7 @@ class ScenarioRunTest {
         List<FaultResult> results = run(
                 Set.of(), "[{action: kill-node, node: node-1, for: 1ms}, {action: kill-node, node: node-2, for: 1ms}]");
 
-        assertThat(mostBroken).hasValue(1);
+        assertThat(maxBroken).hasValue(1);
         assertThat(events).hasSize(4).contains("repair node-1", "repair node-2");
         assertThat(results).map(FaultResult::problem).containsExactly("", "");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.node.PackageFormat;
-import dev.troupe.protocol.node.UpgradeOrder;
+import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.node.UpgradeStatus.Job;
 import dev.troupe.protocol.node.UpgradeStatus.Phase;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Three control nodes, of which c1 leads, and the worker a. */
 class RollingUpgradeTest {
     private static final String DIGEST = "a".repeat(64);
-    private static final UpgradeOrder ORDER = new UpgradeOrder(DIGEST, false, false, 60);
+    private static final UpgradeRequest REQUEST = new UpgradeRequest(DIGEST, false, false, 60);
 
     private static final PackageFile AMD = new PackageFile(Path.of("troupe_1_amd64.deb"), PackageFormat.DEB, DIGEST);
     private static final PackageFile ARM =
@@ -42,7 +42,7 @@ class RollingUpgradeTest {
         new RollingUpgrade(
                         cluster,
                         files,
-                        new UpgradeOrder(DIGEST, rollback, false, 60),
+                        new UpgradeRequest(DIGEST, rollback, false, 60),
                         new UpgradeProgress(_ -> {}, clock, clock::advance))
                 .ignoringPool(ignoresPool)
                 .run(List.of(nodes));
@@ -68,9 +68,9 @@ class RollingUpgradeTest {
 
     @Test
     void continuesTheJobOfAnInterruptedCommand() throws IOException {
-        cluster.jobs.put("c2", new Job("first", ORDER, Phase.PREPARED, ""));
+        cluster.jobs.put("c2", new Job("first", REQUEST, Phase.PREPARED, ""));
         run(false, "c2");
-        assertThat(cluster.jobs).containsExactly(Map.entry("c2", new Job("first", ORDER, Phase.DONE, "the cause")));
+        assertThat(cluster.jobs).containsExactly(Map.entry("c2", new Job("first", REQUEST, Phase.DONE, "the cause")));
     }
 
     @Test
@@ -164,7 +164,7 @@ class RollingUpgradeTest {
     @Test
     void continuesTheTrialOfAnInterruptedCommand() throws IOException {
         cluster.arm = Set.of("c3");
-        cluster.jobs.put("c3", new Job("trial", ORDER, Phase.PREPARED, ""));
+        cluster.jobs.put("c3", new Job("trial", REQUEST, Phase.PREPARED, ""));
         run(false);
         assertThat(cluster.restarts).containsExactly("c2", "c3", "c1", "a");
     }
@@ -176,7 +176,7 @@ class RollingUpgradeTest {
         assertThat(cluster.statusOf("c2").busy()).isFalse();
 
         cluster.tolerated = 1;
-        cluster.jobs.put("c3", new Job("other", ORDER, Phase.INSTALLING, ""));
+        cluster.jobs.put("c3", new Job("other", REQUEST, Phase.INSTALLING, ""));
         assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("c3 is being upgraded too");
         assertThat(cluster.restarts).isEmpty();
     }
@@ -256,12 +256,12 @@ class RollingUpgradeTest {
         }
 
         @Override
-        public UpgradeStatus begin(String node, UpgradeOrder order, Path file) throws IOException {
+        public UpgradeStatus begin(String node, UpgradeRequest request, Path file) throws IOException {
             sent.add(node + " " + file);
             boolean runs = !node.equals(oldSystem);
             jobs.put(
                     node,
-                    new Job("job", order, runs ? Phase.PREPARED : Phase.REFUSED, runs ? "" : "it needs glibc 2.38"));
+                    new Job("job", request, runs ? Phase.PREPARED : Phase.REFUSED, runs ? "" : "it needs glibc 2.38"));
             return status(node);
         }
 

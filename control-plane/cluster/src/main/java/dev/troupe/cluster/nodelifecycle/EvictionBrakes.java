@@ -20,7 +20,7 @@ final class EvictionBrakes {
 
     private static final Duration BETWEEN_NODES = Duration.ofSeconds(10);
 
-    /** A decision looks at all nodes, so it serves all that are reconciled in this time. */
+    /** A decision scans all nodes, so it serves all that are reconciled in this time. */
     private static final Duration FRESH = Duration.ofMillis(250);
 
     private final Collection<NodeSummary> nodes;

@@ -67,14 +67,14 @@ public final class DeviceUsage {
         for (JsonNode request : claim.at("/spec/devices/requests")) {
             Iterable<JsonNode> alternatives =
                     request.has("exactly") ? List.of(request.path("exactly")) : request.path("firstAvailable");
-            Map<String, Long> most = new HashMap<>();
+            Map<String, Long> maxCounts = new HashMap<>();
             for (JsonNode alternative : alternatives) {
                 long count = Json.text(alternative, "allocationMode").equals("All")
                         ? ALL
                         : alternative.path("count").asLong(1);
-                most.merge(Json.text(alternative, "deviceClassName"), count, Math::max);
+                maxCounts.merge(Json.text(alternative, "deviceClassName"), count, Math::max);
             }
-            most.forEach((deviceClass, count) -> devices.merge(deviceClass, Quantity.of(count), Quantity::add));
+            maxCounts.forEach((deviceClass, count) -> devices.merge(deviceClass, Quantity.of(count), Quantity::add));
         }
         return devices;
     }

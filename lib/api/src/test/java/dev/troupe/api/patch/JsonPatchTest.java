@@ -124,8 +124,8 @@ class JsonPatchTest {
     @Test
     void limitsTheNumberOfOperations() {
         String operation = "{\"op\":\"add\",\"path\":\"/a\",\"value\":1}";
-        String most = "[" + (operation + ",").repeat(9_999) + operation + "]";
-        assertThat(apply("{}", most)).isEqualTo(Json.read("{\"a\":1}"));
+        String longest = "[" + (operation + ",").repeat(9_999) + operation + "]";
+        assertThat(apply("{}", longest)).isEqualTo(Json.read("{\"a\":1}"));
         assertThatThrownBy(() -> apply("{}", "[" + (operation + ",").repeat(10_000) + operation + "]"))
                 .isInstanceOfSatisfying(ApiException.class, refusal -> {
                     assertThat(refusal.code()).isEqualTo(413);

@@ -43,14 +43,14 @@ public final class RuleValidation {
     private record Position(
             Path place, @Nullable Double count, @Nullable Path uncorrelated) {
         Position inside(JsonNode parent, Path part, @Nullable Path list) {
-            Double most = most(parent);
+            Double maxElements = maxElements(parent);
             return new Position(
                     part,
-                    count == null || most == null ? null : count * most,
+                    count == null || maxElements == null ? null : count * maxElements,
                     uncorrelated == null ? list : uncorrelated);
         }
 
-        private static @Nullable Double most(JsonNode parent) {
+        private static @Nullable Double maxElements(JsonNode parent) {
             String limit = switch (Json.text(parent, "type")) {
                 case "array" -> "maxItems";
                 case "object" -> parent.has("additionalProperties") ? "maxProperties" : "";

@@ -94,7 +94,11 @@ public final class Subprocess {
 
     /** Works like {@link #run(List, String, Duration)}, for a program with its own environment or working directory. */
     public static Result run(ProcessBuilder program, String input, Duration limit) throws IOException {
-        return run(program, input, limit, (process, most) -> process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS));
+        return run(
+                program,
+                input,
+                limit,
+                (process, timeout) -> process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS));
     }
 
     private static Result run(ProcessBuilder program, String input, Duration limit, Wait wait) throws IOException {

@@ -23,7 +23,7 @@ public final class SecretErasure {
     }
 
     /** Returns whether the path of a key is that of such a request. */
-    public static boolean isOrder(String path) {
+    public static boolean isRequest(String path) {
         return path.startsWith(PATH);
     }
 }

@@ -6,7 +6,7 @@ public enum ClusterFeature {
     BASE(4),
 
     /** Copying and replacing the volumes of a pod together, and the pool as the default. */
-    VOLUME_UNITS(5),
+    VOLUME_GROUPS(5),
     /** The Node reports the health of its pools, and where its volumes lie. */
     POOL_REPORTS(6),
     /** Load balancers at the node's own addresses. */

@@ -22,8 +22,13 @@ public record UpgradeStatus(
     /** The path on a node's port. */
     public static final String PATH = "/troupe/upgrade";
 
-    /** @param message the cause of a failure */
-    public record Job(String id, UpgradeOrder order, Phase phase, String message) {}
+    /**
+     * An upgrade or a rollback on one node.
+     *
+     * @param order the request that began it. Other versions read the JSON field by this name
+     * @param message the cause of a failure
+     */
+    public record Job(String id, UpgradeRequest order, Phase phase, String message) {}
 
     /** The steps of a job. The installer of one version writes these names, and the node of another reads them. */
     public enum Phase {

@@ -35,7 +35,7 @@ class ClusterVersionTest {
     @Test
     void oneOlderNodeHoldsAFeatureBack() {
         ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(5)));
-        assertThat(mixed.has(ClusterFeature.VOLUME_UNITS)).isTrue();
+        assertThat(mixed.has(ClusterFeature.VOLUME_GROUPS)).isTrue();
         assertThat(mixed.has(ClusterFeature.POOL_REPORTS)).isFalse();
     }
 }

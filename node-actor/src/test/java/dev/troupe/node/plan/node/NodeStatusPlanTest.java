@@ -168,9 +168,9 @@ class NodeStatusPlanTest {
         List<String> tags = List.of("r/a:1", "r/a:2", "r/a:3", "r/a:4", "r/a:5");
         ImageFacts image = new ImageFacts("sha256:1", tags, List.of("r/a@sha256:2"), 7, 0L, "", false);
         ImageFacts nameless = new ImageFacts("sha256:3", List.of(), List.of(), 7, 0L, "", false);
-        NodeFacts looked = facts(ready, 0, new NodeFacts.Storage(true, List.of(), List.of(image, nameless)));
+        NodeFacts checked = facts(ready, 0, new NodeFacts.Storage(true, List.of(), List.of(image, nameless)));
 
-        ObjectNode status = NodeStatusPlan.status(looked, Json.object(), Scene.NOW);
+        ObjectNode status = NodeStatusPlan.status(checked, Json.object(), Scene.NOW);
 
         assertThat(status.path("images"))
                 .hasToString("[{\"names\":[\"r/a@sha256:2\",\"r/a:1\",\"r/a:2\",\"r/a:3\",\"r/a:4\"],"
@@ -178,7 +178,7 @@ class NodeStatusPlanTest {
         assertThat(status.at("/conditions/1/status").asText()).isEqualTo("True");
         assertThat(status.at("/conditions/1/reason").asText()).isEqualTo("KubeletHasDiskPressure");
         JsonNode stored = Json.read(Json.write(status));
-        assertThat(NodeStatusPlan.patch(stored, NodeStatusPlan.status(looked, stored, Scene.NOW.plusSeconds(60))))
+        assertThat(NodeStatusPlan.patch(stored, NodeStatusPlan.status(checked, stored, Scene.NOW.plusSeconds(60))))
                 .isEmpty();
         assertThat(NodeStatusPlan.patch(stored, NodeStatusPlan.status(facts(ready, 0), stored, Scene.NOW)))
                 .isEmpty();

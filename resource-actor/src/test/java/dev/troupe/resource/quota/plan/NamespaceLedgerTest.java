@@ -93,7 +93,7 @@ final class NamespaceLedgerTest {
                 case 3, 4 -> execute();
                 case 5, 6 -> deliver();
                 case 7 -> delete();
-                case 8 -> look();
+                case 8 -> reconcile();
                 default -> {
                     if (random.nextInt(20) == 0) {
                         restart();
@@ -164,7 +164,7 @@ final class NamespaceLedgerTest {
         }
 
         /** Time passes, and entities tell the results of writes whose senders did not. */
-        private void look() {
+        private void reconcile() {
             now = now.plusSeconds(random.nextInt(4));
             for (NamespaceLedger.Open open : ledger.overdue(now)) {
                 StoredObject found = journal.get(open.key());
@@ -193,7 +193,7 @@ final class NamespaceLedgerTest {
                 deliver();
             }
             now = now.plusSeconds(10);
-            look();
+            reconcile();
         }
     }
 

@@ -13,8 +13,8 @@ final class Capacity {
     private final Quantity total;
     private final Quantity usual;
     private final List<Quantity> values = new ArrayList<>();
-    private final @Nullable Quantity least;
-    private final @Nullable Quantity most;
+    private final @Nullable Quantity min;
+    private final @Nullable Quantity max;
     private final long step;
 
     Capacity(JsonNode capacity) {
@@ -22,8 +22,8 @@ final class Capacity {
         JsonNode range = policy.path("validRange");
         this.total = Quantity.parse(capacity.path("value").asText());
         this.usual = Objects.requireNonNullElse(optional(policy.path("default")), total);
-        this.least = optional(range.path("min"));
-        this.most = optional(range.path("max"));
+        this.min = optional(range.path("min"));
+        this.max = optional(range.path("max"));
         this.step = Objects.requireNonNullElse(optional(range.path("step")), Quantity.ZERO)
                 .value();
         policy.path("validValues").forEach(value -> values.add(Quantity.parse(value.asText())));
@@ -57,12 +57,12 @@ final class Capacity {
                     .orElse(null);
         }
         Quantity amount = requested;
-        if (least != null && requested.compareTo(least) <= 0) {
-            amount = least;
-        } else if (least != null && step > 0) {
-            long lacking = Math.floorMod(least.value() - requested.value(), step);
+        if (min != null && requested.compareTo(min) <= 0) {
+            amount = min;
+        } else if (min != null && step > 0) {
+            long lacking = Math.floorMod(min.value() - requested.value(), step);
             amount = Quantity.ofBytes(requested.value()).add(Quantity.of(lacking));
         }
-        return most != null && amount.compareTo(most) > 0 ? null : amount;
+        return max != null && amount.compareTo(max) > 0 ? null : amount;
     }
 }

@@ -133,7 +133,7 @@ final class DeviceSearch {
         for (List<OfferedDevice> devices : offered) {
             for (OfferedDevice device : devices) {
                 Choice choice = candidate(at, device);
-                // One device is taken without a look at the others, which may be thousands.
+                // One device is taken without checking the others, which may be thousands.
                 if (choice != null && single && room > 0 && choose(at, List.of(choice), 0, 1)) {
                     return true;
                 }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The work that one attempt for a pod may take, while all other pods wait. It counts steps and not time, so a busy machine decides
- * as an idle one does. A step is about one look at one device.
+ * as an idle one does. A step is about one check of one device.
  */
 final class SearchBudget {
     static final String EXHAUSTED = "timed out trying to allocate devices";

@@ -73,8 +73,8 @@ public final class CopyAgenda {
     public static List<List<VolumeCopy>> groups(List<VolumeCopy> copies) {
         Map<String, List<VolumeCopy>> groups = new TreeMap<>();
         for (VolumeCopy copy : copies) {
-            boolean isAlone = copy.unit().isEmpty() || copy.isToBeDiscarded() || copy.install() != Install.NOT_YET;
-            String key = isAlone ? copy.name() : copy.purpose() + "/" + copy.sourceNode() + "/" + copy.unit();
+            boolean isAlone = copy.groupName().isEmpty() || copy.isToBeDiscarded() || copy.install() != Install.NOT_YET;
+            String key = isAlone ? copy.name() : copy.purpose() + "/" + copy.sourceNode() + "/" + copy.groupName();
             groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(copy);
         }
         return groups.values().stream()

@@ -66,7 +66,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         }
 
         VolumeCopy first = toTransfer.getFirst();
-        boolean lacksMembers = first.install() == Install.NOT_YET && group.size() < first.unitSize();
+        boolean lacksMembers = first.install() == Install.NOT_YET && group.size() < first.groupSize();
         if (lacksMembers) {
             return plan.and(awaitMembers(first, now));
         }

@@ -108,7 +108,7 @@ public final class ContentSteps {
                 .put("volumeName", name);
         String round = content.snapshot(objects).map(SnapshotView::round).orElse("");
         if (!round.isEmpty()) {
-            // Users can write the annotation, and must not join a unit of another namespace.
+            // Users can write the annotation, and must not join a group of another namespace.
             Json.child(copy, "spec")
                     .put("unit", VolumeOperation.name("unit", Json.text(claim, "namespace"), round))
                     .put("unitSize", Integer.parseInt(round.substring(round.lastIndexOf('/') + 1)));

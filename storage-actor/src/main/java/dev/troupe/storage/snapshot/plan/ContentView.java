@@ -47,7 +47,7 @@ public record ContentView(StoredObject object) {
         return text("/spec/source/volumeHandle");
     }
 
-    /** Empty until the copy of a new snapshot is ordered. */
+    /** Empty until the copy of a new snapshot is requested. */
     String handleText() {
         String reported = text("/status/snapshotHandle");
         return reported.isEmpty() ? text("/spec/source/snapshotHandle") : reported;

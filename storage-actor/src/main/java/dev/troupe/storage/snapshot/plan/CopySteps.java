@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** Ends the VolumeCopies of snapshots and of new claims. */
 public final class CopySteps {
-    /** The label of the copies that this class ends. Other controllers order copies of the same purposes. */
+    /** The label of the copies that this class ends. Other controllers request copies of the same purposes. */
     private static final String MANAGER = "local.troupe.dev/managed-by";
 
     private static final String SNAPSHOTS = "snapshots";

@@ -13,7 +13,7 @@ import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.storage.plan.ClaimUsers;
-import dev.troupe.storage.plan.CopyUnit;
+import dev.troupe.storage.plan.CopyGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows the annotations of a claim with a local volume: its place in the pool, its group, and its scheduled snapshots.
  *
- * <p>The first member of a {@link CopyUnit} begins each round of snapshots, and the others join it. A round is given up if the
- * unit changes or its first snapshot is deleted.
+ * <p>The first member of a {@link CopyGroup} begins each round of snapshots, and the others join it. A round is given up if the
+ * group changes or its first snapshot is deleted.
  */
 public final class ScheduleSteps {
     /** An annotation of a scheduled snapshot. Those of an earlier claim of the same name stay. */
@@ -83,7 +83,7 @@ public final class ScheduleSteps {
                 .map(volume -> new ScheduleSteps(claim, volume, objects));
     }
 
-    /** Deletes a snapshot that waits for its unit, which goes on without a deleted claim. */
+    /** Deletes a snapshot that waits for its group, which goes on without a deleted claim. */
     public static StorageStep ofSnapshot(StoredObject object, StorageObjects objects) {
         SnapshotView snapshot = new SnapshotView(object);
         boolean isLeft = !snapshot.round().isEmpty()
@@ -101,7 +101,7 @@ public final class ScheduleSteps {
                 .map(found -> found.metadata().annotations())
                 .orElse(Map.of());
         return new VolumePolicy(claim.metadata().annotations(), ofClass)
-                .wantsPool(isFile && CopyUnit.isSupported(objects.list(Resources.NODES, "")));
+                .wantsPool(isFile && CopyGroup.isSupported(objects.list(Resources.NODES, "")));
     }
 
     /** The reasons of the claim's warnings, by their messages. */
@@ -157,23 +157,23 @@ public final class ScheduleSteps {
                 .forEach(other -> objects.find(other.claim().key())
                         .flatMap(found -> of(found, objects))
                         .ifPresent(found -> steps.put(other.volumeName(), found)));
-        Optional<CopyUnit> unit = CopyUnit.of(
+        Optional<CopyGroup> copyGroup = CopyGroup.of(
                 local,
                 group,
                 objects.list(Resources.NODES, ""),
                 other -> Optional.ofNullable(steps.get(other.volumeName()))
                         .flatMap(ScheduleSteps::schedule)
                         .map(VolumePolicy.Schedule::every));
-        steps.keySet().retainAll(unit.map(CopyUnit::volumes).orElse(List.of()));
+        steps.keySet().retainAll(copyGroup.map(CopyGroup::volumes).orElse(List.of()));
         List<ScheduleSteps> members = List.copyOf(steps.values());
         Stream<SnapshotView> ofUndo = newestFirst.stream()
                 .filter(snapshot -> snapshot.createdBy().equals("undo") && snapshot.isReady())
                 .skip(KEPT_OF_UNDO);
-        return Stream.concat(ofUndo, surplus(unit.orElse(null), members, now))
+        return Stream.concat(ofUndo, surplus(copyGroup.orElse(null), members, now))
                 .findFirst()
                 .filter(_ -> !hasOperation())
                 .<StorageStep>map(snapshot -> new StorageStep.Delete(snapshot.object()))
-                .or(() -> unit.map(found -> take(found, members, now)))
+                .or(() -> copyGroup.map(found -> take(found, members, now)))
                 .orElse(StorageStep.NOTHING);
     }
 
@@ -194,23 +194,23 @@ public final class ScheduleSteps {
                         .map(ofClass -> new VolumePolicy.Schedule(ofClass.every(), MAX_KEPT)));
     }
 
-    private Stream<SnapshotView> surplus(@Nullable CopyUnit unit, List<ScheduleSteps> members, Instant now) {
+    private Stream<SnapshotView> surplus(@Nullable CopyGroup copyGroup, List<ScheduleSteps> members, Instant now) {
         Stream<SnapshotView> givenUp = unfinished()
                 .filter(snapshot -> !snapshot.round().isEmpty())
-                .filter(snapshot -> unit == null
-                        || !isOf(unit, snapshot)
+                .filter(snapshot -> copyGroup == null
+                        || !isOf(copyGroup, snapshot)
                         || !members.getFirst().hasJoined(snapshot));
-        if (unit == null) {
+        if (copyGroup == null) {
             return Stream.concat(givenUp, scheduled.stream().filter(snapshot -> snapshot.isLost(objects)));
         }
         // The newest one tells when the next is due, even if it is lost. A full disk would cause a loop otherwise.
         Stream<SnapshotView> lost = scheduled.stream().skip(1).filter(snapshot -> snapshot.isLost(objects));
         Stream<SnapshotView> stuck =
-                unfinished().filter(snapshot -> !now.isBefore(deadline(snapshot, unit)) && canTake());
+                unfinished().filter(snapshot -> !now.isBefore(deadline(snapshot, copyGroup)) && canTake());
         // The shorter interval of one member must not shorten the history of another.
         long keep = members.stream()
                 .flatMap(member -> member.schedule().stream())
-                .mapToLong(each -> each.every().multipliedBy(each.keep()).dividedBy(unit.interval()))
+                .mapToLong(each -> each.every().multipliedBy(each.keep()).dividedBy(copyGroup.interval()))
                 .max()
                 .orElseThrow();
         Stream<SnapshotView> old =
@@ -218,19 +218,19 @@ public final class ScheduleSteps {
         return Stream.of(givenUp, lost, stuck, old).flatMap(snapshots -> snapshots);
     }
 
-    private StorageStep take(CopyUnit unit, List<ScheduleSteps> members, Instant now) {
+    private StorageStep take(CopyGroup copyGroup, List<ScheduleSteps> members, Instant now) {
         Instant due = unfinished()
                 .findFirst()
-                .map(snapshot -> deadline(snapshot, unit))
+                .map(snapshot -> deadline(snapshot, copyGroup))
                 .orElseGet(() -> members.stream()
                         .map(member -> member.scheduled.isEmpty()
                                 ? now
-                                : member.scheduled.getFirst().created().plus(unit.interval()))
+                                : member.scheduled.getFirst().created().plus(copyGroup.interval()))
                         .min(Comparator.naturalOrder())
                         .orElseThrow());
         Optional<SnapshotView> begun = members.getFirst()
                 .unfinished()
-                .filter(snapshot -> isOf(unit, snapshot) && !hasJoined(snapshot))
+                .filter(snapshot -> isOf(copyGroup, snapshot) && !hasJoined(snapshot))
                 .findFirst();
         if (begun.isPresent()) {
             return create(begun.get().round(), now);
@@ -238,16 +238,16 @@ public final class ScheduleSteps {
         if (now.isBefore(due)) {
             return new StorageStep.Wait(Duration.between(now, due));
         }
-        boolean begins = unit.volumes().getFirst().equals(local.volumeName())
+        boolean begins = copyGroup.volumes().getFirst().equals(local.volumeName())
                 && members.stream()
                         .allMatch(member -> member.canTake()
                                 && member.unfinished().findAny().isEmpty());
-        String round = members.size() == 1 ? "" : unit.name() + "/" + now + "/" + members.size();
+        String round = members.size() == 1 ? "" : copyGroup.name() + "/" + now + "/" + members.size();
         return begins ? create(round, now) : StorageStep.NOTHING;
     }
 
-    private static boolean isOf(CopyUnit unit, SnapshotView snapshot) {
-        return snapshot.round().startsWith(unit.name() + "/");
+    private static boolean isOf(CopyGroup copyGroup, SnapshotView snapshot) {
+        return snapshot.round().startsWith(copyGroup.name() + "/");
     }
 
     private boolean hasJoined(SnapshotView other) {
@@ -278,8 +278,9 @@ public final class ScheduleSteps {
         return scheduled.stream().filter(snapshot -> snapshot.isUnfinished(objects));
     }
 
-    private static Instant deadline(SnapshotView snapshot, CopyUnit unit) {
-        return snapshot.created().plus(unit.interval().compareTo(MIN_TIMEOUT) > 0 ? unit.interval() : MIN_TIMEOUT);
+    private static Instant deadline(SnapshotView snapshot, CopyGroup copyGroup) {
+        return snapshot.created()
+                .plus(copyGroup.interval().compareTo(MIN_TIMEOUT) > 0 ? copyGroup.interval() : MIN_TIMEOUT);
     }
 
     private boolean canTake() {

@@ -16,38 +16,38 @@ class CopyAgendaTest {
     private static final Instant NOW = Instant.EPOCH;
     private final CopyAgenda agenda = new CopyAgenda();
 
-    private static List<VolumeCopy> orders(String phase) {
-        ObjectNode order =
+    private static List<VolumeCopy> copies(String phase) {
+        ObjectNode copy =
                 VolumeCopy.draft("a", VolumeCopy.Purpose.SNAPSHOT, "n1", "data", "shop/data", VolumeForm.BLOCK);
-        order.putObject("status").put("phase", phase);
-        return List.of(new VolumeCopy(order));
+        copy.putObject("status").put("phase", phase);
+        return List.of(new VolumeCopy(copy));
     }
 
     @Test
     void repeatsAFinishedOrderOnlyIfItsStatusChanges() {
-        agenda.succeeded(agenda.begin(orders("Ready"), NOW).getFirst(), Instant.MAX);
-        assertThat(agenda.begin(orders("Ready"), NOW)).isEmpty();
-        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(60))).isEmpty();
-        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(70))).hasSize(1);
+        agenda.succeeded(agenda.begin(copies("Ready"), NOW).getFirst(), Instant.MAX);
+        assertThat(agenda.begin(copies("Ready"), NOW)).isEmpty();
+        assertThat(agenda.begin(copies("Copying"), NOW.plusSeconds(60))).isEmpty();
+        assertThat(agenda.begin(copies("Copying"), NOW.plusSeconds(70))).hasSize(1);
     }
 
     @Test
     void aClockThatIsSetBackDelaysNothing() {
-        agenda.failed(agenda.begin(orders("Copying"), NOW).getFirst(), NOW);
-        assertThat(agenda.begin(orders("Copying"), NOW.minusSeconds(600))).hasSize(1);
+        agenda.failed(agenda.begin(copies("Copying"), NOW).getFirst(), NOW);
+        assertThat(agenda.begin(copies("Copying"), NOW.minusSeconds(600))).hasSize(1);
     }
 
     @Test
     void repeatsAnOrderWhoseReportIsTakenBackUnseen() {
-        agenda.succeeded(agenda.begin(orders("Copying"), NOW).getFirst(), Instant.MAX);
-        assertThat(agenda.begin(orders("Copying"), NOW)).isEmpty();
-        assertThat(agenda.begin(orders("Copying"), NOW.plusSeconds(10))).hasSize(1);
+        agenda.succeeded(agenda.begin(copies("Copying"), NOW).getFirst(), Instant.MAX);
+        assertThat(agenda.begin(copies("Copying"), NOW)).isEmpty();
+        assertThat(agenda.begin(copies("Copying"), NOW.plusSeconds(10))).hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({"spec, purpose", "spec, form", "spec, install", "status, phase"})
     void aCopyWithAnUnknownValueIsNeitherExecutedNorEvicted(String part, String field) {
-        List<VolumeCopy> copies = orders("Ready");
+        List<VolumeCopy> copies = copies("Ready");
         ObjectNode tree = (ObjectNode) copies.getFirst().tree();
         tree.withObject("/spec").put("expendable", true);
         assertThat(CopyEviction.oldestScheduledSnapshots(copies)).isEqualTo(copies);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * What a machine keeps of local volumes through crashes.
  *
  * @param copies the complete ones, by the names of their VolumeCopies
- * @param marks of the orders that have replaced or deleted a volume
+ * @param marks of the copies that have replaced or deleted a volume
  * @param handovers the operations that have read the last changes of volumes
  * @param users the volumes that pods have mounted, by the uids of the pods
  */

@@ -66,8 +66,12 @@ record SettledState(Journal journal, List<WorkerMachine> workers) {
 
     /** The annotation says how many of its pods a quota or the devices permit. */
     private static boolean isAtItsLimit(StoredObject workload, long wanted, long ready, long all) {
-        String most = workload.metadata().annotation("most");
-        return !most.isEmpty() && Long.parseLong(most) == ready && ready <= all && all <= wanted && ready < wanted;
+        String maxReady = workload.metadata().annotation("most");
+        return !maxReady.isEmpty()
+                && Long.parseLong(maxReady) == ready
+                && ready <= all
+                && all <= wanted
+                && ready < wanted;
     }
 
     private Stream<String> jobs() {

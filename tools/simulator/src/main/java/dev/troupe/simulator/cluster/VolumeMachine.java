@@ -17,7 +17,7 @@ final class VolumeMachine {
     private final Map<String, VolumeMachine> peers;
     private final Disk disk = new Disk();
     private VolumeProcess process;
-    private CopyOrders orders;
+    private CopyRunner copyRunner;
 
     VolumeMachine(World world, WorkerMachine worker, VolumeInvariants invariants, Map<String, VolumeMachine> peers) {
         this.world = world;
@@ -25,7 +25,7 @@ final class VolumeMachine {
         this.invariants = invariants;
         this.peers = peers;
         this.process = new VolumeProcess(world, worker, disk, invariants);
-        this.orders = new CopyOrders(world, process, invariants, peers);
+        this.copyRunner = new CopyRunner(world, process, invariants, peers);
         worker.volumes().keepOn(this);
         world.after(LONGEST_PAUSE, this::work);
     }
@@ -37,7 +37,7 @@ final class VolumeMachine {
         invariants.write(this, written());
         if (process().isAlive()) {
             process.reportVolumes();
-            orders.reconcile();
+            copyRunner.reconcile();
         }
         world.after(world.upTo(LONGEST_PAUSE, "work/" + worker.name()), this::work);
     }
@@ -55,7 +55,7 @@ final class VolumeMachine {
     VolumeProcess process() {
         if (!process.isAlive() && !worker.agent().hasEnded()) {
             process = new VolumeProcess(world, worker, disk, invariants);
-            orders = new CopyOrders(world, process, invariants, peers);
+            copyRunner = new CopyRunner(world, process, invariants, peers);
         }
         return process;
     }

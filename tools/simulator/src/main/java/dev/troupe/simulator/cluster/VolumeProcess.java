@@ -110,15 +110,15 @@ final class VolumeProcess {
         }
     }
 
-    List<VolumeCopy> orders() {
+    List<VolumeCopy> copies() {
         return view().list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name())).objects().stream()
-                .map(order -> new VolumeCopy(order.view()))
+                .map(copy -> new VolumeCopy(copy.view()))
                 .toList();
     }
 
-    /** Answers the node that executes the orders, by the orders as the API has them now. */
-    CompletionStage<List<Version>> offer(List<VolumeCopy> unit) {
-        return inTurn(unit, this::allowed).thenCompose(this::read);
+    /** Answers the node that makes the copies, by the VolumeCopies as the API has them now. */
+    CompletionStage<List<Version>> offer(List<VolumeCopy> group) {
+        return inTurn(group, this::allowed).thenCompose(this::read);
     }
 
     private CompletionStage<VolumeCopy> allowed(VolumeCopy asked) {
@@ -126,7 +126,7 @@ final class VolumeProcess {
             if (!copy.sourceNode().equals(name())
                     || copy.isToBeDiscarded()
                     || copy.phase() == VolumeCopy.Phase.INSTALLED) {
-                throw new VolumeFailure("the order does not let it copy from " + name());
+                throw new VolumeFailure("the VolumeCopy does not let it copy from " + name());
             }
             return asked.install() == VolumeCopy.Install.LATEST
                     ? whileClosed(
@@ -137,9 +137,9 @@ final class VolumeProcess {
         });
     }
 
-    /** The sources of a unit, which are on this node, at one instant. */
-    CompletionStage<List<Version>> read(List<VolumeCopy> unit) {
-        VolumeCopy first = unit.getFirst();
+    /** The sources of a group, which are on this node, at one instant. */
+    CompletionStage<List<Version>> read(List<VolumeCopy> group) {
+        VolumeCopy first = group.getFirst();
         if (!first.sourceCopy().isEmpty()) {
             return completedFuture(List.of(snapshot(first.sourceCopy())));
         }
@@ -148,9 +148,9 @@ final class VolumeProcess {
             return completedFuture(List.of(new Version(require(first.sourceVolume()), CopyOnDisk.INCONSISTENT)));
         }
         disk.requireRoom();
-        return inTurn(unit, this::requireReadable).thenApply(_ -> {
+        return inTurn(group, this::requireReadable).thenApply(_ -> {
             long moment = invariants.moment();
-            return unit.stream()
+            return group.stream()
                     .map(copy -> new Version(require(copy.sourceVolume()), moment))
                     .toList();
         });
@@ -166,19 +166,19 @@ final class VolumeProcess {
 
     private Version snapshot(String name) {
         return Optional.ofNullable(disk.copies().get(name))
-                .or(() -> orders().stream()
-                        .filter(order -> order.name().equals(name)
-                                && !order.sourceBackup().isEmpty())
-                        .filter(order -> order.contentTime().isPresent())
+                .or(() -> copies().stream()
+                        .filter(copy ->
+                                copy.name().equals(name) && !copy.sourceBackup().isEmpty())
+                        .filter(copy -> copy.contentTime().isPresent())
                         .findFirst()
                         .map(this::backup))
                 .orElseThrow(() -> new VolumeFailure("the node does not have the copy " + name));
     }
 
-    /** The one that the order has found, or else the latest. */
-    Version backup(VolumeCopy order) {
-        long time = order.contentTime().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
-        return Optional.ofNullable(invariants.backups(order.volume()).floorEntry(time))
+    /** The one that the copy has found, or else the latest. */
+    Version backup(VolumeCopy copy) {
+        long time = copy.contentTime().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+        return Optional.ofNullable(invariants.backups(copy.volume()).floorEntry(time))
                 .orElseThrow(() -> new VolumeFailure("the target has no backup"))
                 .getValue();
     }
@@ -282,8 +282,8 @@ final class VolumeProcess {
     }
 
     /** Takes some time, in which the process may end. */
-    CompletionStage<Void> work(Duration most) {
-        return whileAlive(() -> world.after(world.upTo(most, "disk/" + name())));
+    CompletionStage<Void> work(Duration maxDuration) {
+        return whileAlive(() -> world.after(world.upTo(maxDuration, "disk/" + name())));
     }
 
     <T> CompletionStage<T> whileAlive(Supplier<CompletionStage<T>> step) {

@@ -62,7 +62,7 @@ public final class CheckWatch {
         if (Thread.interrupted()) {
             throw new InterruptedException(); // which may have spoilt the observation
         }
-        // A page fails a request from its start. A command may have looked at the cluster just before its end.
+        // A page fails a request from its start. A command may have checked the cluster just before its end.
         if (check.subject() instanceof ChaosCheck.Url || observation.result() == Observation.Result.UNKNOWN) {
             log.add(began, observation);
             return began;

@@ -21,7 +21,7 @@ public final class Connection implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
     private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
-    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final long POLL_MILLIS = 100;
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
 
@@ -196,7 +196,7 @@ public final class Connection implements AutoCloseable {
 
     /** Waits a moment before the next question. */
     public static void pause() throws InterruptedException {
-        new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Opens a streaming response. */

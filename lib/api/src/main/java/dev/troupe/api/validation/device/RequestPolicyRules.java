@@ -77,52 +77,52 @@ final class RequestPolicyRules {
     }
 
     private static void range(JsonNode range, Quantity usual, Quantity whole, Path path, Errors errors) {
-        Quantity least = ResourceQuantities.parse(range.path("min"));
+        Quantity min = ResourceQuantities.parse(range.path("min"));
         Path minPath = path.child("min");
-        if (least == null) {
+        if (min == null) {
             errors.required(minPath, "required when validRange is defined");
             return;
         }
-        if (least.compareTo(whole) > 0) {
-            errors.invalid(minPath, least.toString(), "min is larger than capacity value: " + whole);
+        if (min.compareTo(whole) > 0) {
+            errors.invalid(minPath, min.toString(), "min is larger than capacity value: " + whole);
         }
-        if (usual.compareTo(least) < 0) {
-            errors.invalid(minPath, usual.toString(), "default is less than min: " + least);
+        if (usual.compareTo(min) < 0) {
+            errors.invalid(minPath, usual.toString(), "default is less than min: " + min);
         }
-        Quantity most = ResourceQuantities.parse(range.path("max"));
+        Quantity max = ResourceQuantities.parse(range.path("max"));
         Path maxPath = path.child("max");
-        if (most != null) {
-            if (least.compareTo(most) > 0) {
-                errors.invalid(maxPath, least.toString(), "min is larger than max: " + most);
+        if (max != null) {
+            if (min.compareTo(max) > 0) {
+                errors.invalid(maxPath, min.toString(), "min is larger than max: " + max);
             }
-            if (most.compareTo(whole) > 0) {
-                errors.invalid(maxPath, most.toString(), "max is larger than capacity value: " + whole);
+            if (max.compareTo(whole) > 0) {
+                errors.invalid(maxPath, max.toString(), "max is larger than capacity value: " + whole);
             }
-            if (usual.compareTo(most) > 0) {
-                errors.invalid(maxPath, usual.toString(), "default is more than max: " + most);
+            if (usual.compareTo(max) > 0) {
+                errors.invalid(maxPath, usual.toString(), "default is more than max: " + max);
             }
         }
         Quantity step = ResourceQuantities.parse(range.path("step"));
         if (step != null && step.value() > 0) {
             Path stepPath = path.child("step");
-            Quantity next = least.add(step);
+            Quantity next = min.add(step);
             if (next.compareTo(whole) > 0) {
                 errors.invalid(
                         stepPath, step.toString(), "one step " + next + " is larger than capacity value: " + whole);
             }
-            multiple(usual, least, step, stepPath, errors);
-            if (most != null) {
-                multiple(most, least, step, stepPath, errors);
+            multiple(usual, min, step, stepPath, errors);
+            if (max != null) {
+                multiple(max, min, step, stepPath, errors);
             }
         }
     }
 
-    private static void multiple(Quantity value, Quantity least, Quantity step, Path path, Errors errors) {
-        if ((value.value() - least.value()) % step.value() != 0) {
+    private static void multiple(Quantity value, Quantity min, Quantity step, Path path, Errors errors) {
+        if ((value.value() - min.value()) % step.value() != 0) {
             errors.invalid(
                     path,
                     value.toString(),
-                    "value is not a multiple of a given step (" + step + ") from (" + least + ")");
+                    "value is not a multiple of a given step (" + step + ") from (" + min + ")");
         }
     }
 }

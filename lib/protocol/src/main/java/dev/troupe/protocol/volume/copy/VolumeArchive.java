@@ -25,22 +25,22 @@ public interface VolumeArchive {
      */
     Instant since() throws IOException;
 
-    /** Checks restic and the target, creates the repository, and deletes expired backups. Call it before each unit. */
+    /** Checks restic and the target, creates the repository, and deletes expired backups. Call it before each group. */
     void prepare() throws IOException;
 
     /**
      * Adds a backup of the copy's volume, which counts only if this returns.
      *
      * @param content is read once, and not closed
-     * @param time the moment that it shows, which is the same for all members of a unit. It is kept in milliseconds
+     * @param time the moment that it shows, which is the same for all members of a group. It is kept in milliseconds
      */
     void store(VolumeCopy copy, VolumeBlocks content, Instant time) throws IOException;
 
     /**
-     * For each order, the time of the backup that it names as its source. The latest backup of a volume is the newest whose whole
-     * unit is stored. If one order names the id of a backup that has a unit, the others get that instant.
+     * For each copy, the time of the backup that it names as its source. The latest backup of a volume is the newest whose whole
+     * group is stored. If one copy names the id of a backup that has a group, the others get that instant.
      */
-    List<Instant> find(List<VolumeCopy> unit) throws IOException;
+    List<Instant> find(List<VolumeCopy> group) throws IOException;
 
     /** Streams the backup of the copy's volume that {@link #find} has found. Reading fails if it is damaged. */
     VolumeBlocks open(VolumeCopy copy, Instant time) throws IOException;

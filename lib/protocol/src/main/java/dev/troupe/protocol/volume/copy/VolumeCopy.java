@@ -178,12 +178,12 @@ public record VolumeCopy(JsonNode tree) {
     }
 
     /** Returns the name of its volume group, whose copies of one node and purpose show one instant; empty if it stands alone. */
-    public String unit() {
+    public String groupName() {
         return spec("unit");
     }
 
-    public int unitSize() {
-        return unit().isEmpty() ? 1 : tree.path("spec").path("unitSize").asInt();
+    public int groupSize() {
+        return groupName().isEmpty() ? 1 : tree.path("spec").path("unitSize").asInt();
     }
 
     /** For how long the last copy has held the writes of a volume that cannot be copied in an instant; otherwise zero. */

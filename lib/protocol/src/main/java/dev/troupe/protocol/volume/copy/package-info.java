@@ -1,4 +1,4 @@
-/** Copies of local volumes: the orders to nodes, and the annotations that ask for them (ADR 102). */
+/** Copies of local volumes: the requests to nodes, and the annotations that ask for them (ADR 102). */
 @NullMarked
 package dev.troupe.protocol.volume.copy;
 

@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The order of {@code troupe change-endpoint} to the control nodes, as a ConfigMap. Each node executes it once.
+ * The request of {@code troupe change-endpoint} to the control nodes, as a ConfigMap. Each node executes it once.
  *
  * @param endpoint {@code host:port}
  * @param shared the address that the control nodes announce; empty for none
- * @param revision the journal's newest one when the order was given
+ * @param revision the journal's newest one when the request was made
  * @param replaces the endpoints and shared addresses that the cluster has had. A node with another one keeps it
  * @param turn the only node that may restart; empty for none
- * @param states of the nodes that the order is for, by name: one of the constants, or why the node has not executed it
+ * @param states of the nodes that the request is for, by name: one of the constants, or why the node has not executed it
  */
-public record EndpointOrder(
+public record EndpointRequest(
         String endpoint, String shared, long revision, List<String> replaces, String turn, Map<String, String> states) {
     public static final ResourceKey CONFIG_MAP =
             new ResourceKey(Resources.CONFIG_MAPS, "kube-system", "troupe-endpoint");
 
-    public static final String ORDERED = "ordered";
+    public static final String REQUESTED = "ordered";
 
     /** The node's settings have the endpoint, and it has yet to restart. */
     public static final String WRITTEN = "written";
@@ -36,7 +36,7 @@ public record EndpointOrder(
 
     private static final String NODE = "node.";
 
-    public static EndpointOrder of(JsonNode configMap) {
+    public static EndpointRequest of(JsonNode configMap) {
         JsonNode data = configMap.path("data");
         Map<String, String> states = new TreeMap<>();
         data.propertyStream()
@@ -44,7 +44,7 @@ public record EndpointOrder(
                 .forEach(entry -> states.put(
                         entry.getKey().substring(NODE.length()),
                         entry.getValue().asText()));
-        return new EndpointOrder(
+        return new EndpointRequest(
                 Json.text(data, "endpoint"),
                 Json.text(data, "shared"),
                 data.path("revision").asLong(),
@@ -68,10 +68,10 @@ public record EndpointOrder(
     }
 
     /** With a new state of one node, which takes the turn, or gives it up if it has it. */
-    public EndpointOrder with(String node, String state, boolean restarts) {
+    public EndpointRequest with(String node, String state, boolean restarts) {
         Map<String, String> all = new TreeMap<>(states);
         all.put(node, state);
-        return new EndpointOrder(
+        return new EndpointRequest(
                 endpoint, shared, revision, replaces, restarts ? node : turn.equals(node) ? "" : turn, all);
     }
 

@@ -28,7 +28,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the real agenda and plans for the VolumeCopies of a node, and executes their actions on its model disk. */
-final class CopyOrders {
+final class CopyRunner {
     private static final Duration LONGEST_TRANSFER = Duration.ofSeconds(3);
     private static final Duration LONGEST_FLUSH = Duration.ofMillis(300);
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(20);
@@ -41,7 +41,7 @@ final class CopyOrders {
     private final CopyAgenda agenda = new CopyAgenda();
     private boolean isTidying;
 
-    CopyOrders(World world, VolumeProcess node, VolumeInvariants invariants, Map<String, VolumeMachine> peers) {
+    CopyRunner(World world, VolumeProcess node, VolumeInvariants invariants, Map<String, VolumeMachine> peers) {
         this.world = world;
         this.node = node;
         this.disk = node.disk();
@@ -51,7 +51,7 @@ final class CopyOrders {
 
     /** Starts what is due. */
     void reconcile() {
-        agenda.begin(node.orders(), world.instant()).forEach(this::attempt);
+        agenda.begin(node.copies(), world.instant()).forEach(this::attempt);
         if (disk.isFull().get() && !isTidying) {
             isTidying = true;
             var _ = giveWay().whenComplete((_, failure) -> {
@@ -63,8 +63,8 @@ final class CopyOrders {
 
     private void attempt(List<VolumeCopy> seen) {
         var _ = inTurn(seen, copy -> node.get(VolumeCopy.key(copy.name())).thenApply(VolumeCopy::new))
-                .thenCompose(unit -> CopyAgenda.specs(unit).equals(CopyAgenda.specs(seen))
-                        ? new Attempt(unit).run()
+                .thenCompose(group -> CopyAgenda.specs(group).equals(CopyAgenda.specs(seen))
+                        ? new Attempt(group).run()
                         : CompletableFuture.failedFuture(new VolumeFailure("the view is late")))
                 .whenComplete((due, failure) -> {
                     requireExpected(failure);
@@ -85,24 +85,24 @@ final class CopyOrders {
 
     /** Scheduled snapshots go first, and then standby copies whose source answers. */
     private CompletionStage<?> giveWay() {
-        List<VolumeCopy> oldest = CopyEviction.oldestScheduledSnapshots(node.orders());
+        List<VolumeCopy> oldest = CopyEviction.oldestScheduledSnapshots(node.copies());
         if (!oldest.isEmpty()) {
             return giveUp(oldest);
         }
-        for (List<VolumeCopy> unit : CopyAgenda.groups(node.orders())) {
-            if (CopyEviction.isRenewable(unit) && agenda.reserve(unit)) {
-                return completedFuture(unit)
-                        .thenCompose(new Attempt(unit)::offer)
-                        .thenCompose(_ -> giveUp(unit))
-                        .whenComplete((_, _) -> agenda.failed(unit, world.instant()));
+        for (List<VolumeCopy> group : CopyAgenda.groups(node.copies())) {
+            if (CopyEviction.isRenewable(group) && agenda.reserve(group)) {
+                return completedFuture(group)
+                        .thenCompose(new Attempt(group)::offer)
+                        .thenCompose(_ -> giveUp(group))
+                        .whenComplete((_, _) -> agenda.failed(group, world.instant()));
             }
         }
         return completedFuture(null);
     }
 
-    private CompletionStage<Instant> giveUp(List<VolumeCopy> unit) {
+    private CompletionStage<Instant> giveUp(List<VolumeCopy> group) {
         world.reached(VolumePath.A_COPY_GIVES_WAY);
-        return new Attempt(unit).execute(CopyPlan.giveUp(unit));
+        return new Attempt(group).execute(CopyPlan.giveUp(group));
     }
 
     /** @param version null deletes the copy's file */
@@ -117,20 +117,20 @@ final class CopyOrders {
 
     /** As {@code CopyAttempt} and {@code CopyReceiver} do. */
     private final class Attempt {
-        private final List<VolumeCopy> unit;
+        private final List<VolumeCopy> group;
         private final Map<String, ObjectNode> reported = new HashMap<>();
         private final Map<String, ObjectNode> facts = new HashMap<>();
 
-        Attempt(List<VolumeCopy> unit) {
-            this.unit = unit;
+        Attempt(List<VolumeCopy> group) {
+            this.group = group;
         }
 
         CompletionStage<Instant> run() {
             return execute(CopyPlan.of(
-                            unit.stream().map(disk::member).toList(), node.orders(), Instant.MIN, world.instant()))
-                    .exceptionallyCompose(
-                            failure -> inTurn(isCurrent() ? unit : List.<VolumeCopy>of(), copy -> failed(copy, failure))
-                                    .thenCompose(_ -> CompletableFuture.failedFuture(failure)));
+                            group.stream().map(disk::member).toList(), node.copies(), Instant.MIN, world.instant()))
+                    .exceptionallyCompose(failure -> inTurn(
+                                    isCurrent() ? group : List.<VolumeCopy>of(), copy -> failed(copy, failure))
+                            .thenCompose(_ -> CompletableFuture.failedFuture(failure)));
         }
 
         private CompletionStage<?> failed(VolumeCopy copy, Throwable failure) {
@@ -147,7 +147,7 @@ final class CopyOrders {
             return switch (action) {
                 case CopyAction.Refresh(var copies) -> {
                     disk.requireRoom();
-                    yield transfer(copies, CopyOrders.this::store);
+                    yield transfer(copies, CopyRunner.this::store);
                 }
                 case CopyAction.BackUp(var copies) ->
                     transfer(
@@ -217,7 +217,7 @@ final class CopyOrders {
         private VolumeProcess requireSource() {
             requireCurrent();
             VolumeProcess source = Objects.requireNonNull(
-                            peers.get(unit.getFirst().sourceNode()))
+                            peers.get(group.getFirst().sourceNode()))
                     .process();
             if (!node.isReachable() || !source.isReachable()) {
                 throw new VolumeFailure("cannot reach " + source.name());
@@ -227,16 +227,16 @@ final class CopyOrders {
 
         private void requireCurrent() {
             if (!isCurrent()) {
-                throw new VolumeFailure("its order has changed");
+                throw new VolumeFailure("its VolumeCopy has changed");
             }
         }
 
         private boolean isCurrent() {
-            List<VolumeCopy> orders = node.orders();
-            return CopyAgenda.specs(orders)
+            List<VolumeCopy> copies = node.copies();
+            return CopyAgenda.specs(copies)
                             .entrySet()
-                            .containsAll(CopyAgenda.specs(unit).entrySet())
-                    && !CopyPlan.yieldsToMove(unit, orders);
+                            .containsAll(CopyAgenda.specs(group).entrySet())
+                    && !CopyPlan.yieldsToMove(group, copies);
         }
 
         /** Writes only if something differs. */

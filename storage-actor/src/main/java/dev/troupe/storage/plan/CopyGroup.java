@@ -18,21 +18,21 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The volumes whose scheduled snapshots, backups or standby copies show one instant. Each member computes the same unit.
+ * The volumes whose scheduled snapshots, backups or standby copies show one instant. Each member computes the same group.
  *
  * @param volumes their sorted names
  * @param interval the shortest that one of them asks for
  */
-public record CopyUnit(List<String> volumes, List<String> hostnames, Duration interval) {
+public record CopyGroup(List<String> volumes, List<String> hostnames, Duration interval) {
 
     /**
      * Empty if the claim gets no copy. Volumes that have no content, or are on another node, are no members. Directories
-     * form a unit of their own: the others would stay frozen while they are read, and get no copy while they are written.
+     * form a group of their own: the others would stay frozen while they are read, and get no copy while they are written.
      *
      * @param group see {@link ClaimUsers#lastGroup}
      * @param wanted the interval of a claim; empty if it gets no copy
      */
-    public static Optional<CopyUnit> of(
+    public static Optional<CopyGroup> of(
             LocalClaim claim,
             List<LocalClaim> group,
             List<StoredObject> nodes,
@@ -47,20 +47,20 @@ public record CopyUnit(List<String> volumes, List<String> hostnames, Duration in
             }
         }
         return members.containsKey(claim.volumeName())
-                ? Optional.of(new CopyUnit(List.copyOf(members.keySet()), home, Collections.min(members.values())))
+                ? Optional.of(new CopyGroup(List.copyOf(members.keySet()), home, Collections.min(members.values())))
                 : Optional.empty();
     }
 
-    /** Whether all Nodes have {@link ClusterFeature#VOLUME_UNITS}. One that has never reported its version does not count. */
+    /** Whether all Nodes have {@link ClusterFeature#VOLUME_GROUPS}. One that has never reported its version does not count. */
     public static boolean isSupported(List<StoredObject> nodes) {
         return nodes.stream()
                 .map(StoredObject::asNode)
                 .filter(node -> !node.status().declaredFeatures().isEmpty()
                         || !node.status().kubeletVersion().isEmpty())
-                .allMatch(node -> ClusterVersion.of(node).has(ClusterFeature.VOLUME_UNITS));
+                .allMatch(node -> ClusterVersion.of(node).has(ClusterFeature.VOLUME_GROUPS));
     }
 
-    /** Empty for a single volume. It changes with the unit, so that a node never combines old orders with new ones. */
+    /** Empty for a single volume. It changes with the group, so that a node never combines old VolumeCopies with new ones. */
     public String name() {
         return volumes.size() == 1 ? "" : VolumeOperation.name("unit", volumes + "/" + hostnames + "/" + interval);
     }
@@ -77,6 +77,6 @@ public record CopyUnit(List<String> volumes, List<String> hostnames, Duration in
     public boolean isFollowedBy(VolumeCopy copy, String home) {
         return copy.sourceNode().equals(home)
                 && copy.interval().equals(interval)
-                && copy.unit().equals(name());
+                && copy.groupName().equals(name());
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Which other volumes of its node an operation replaces together with that of its claim. */
-record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
+record OperationGroup(Facts facts, VolumeOperation operation, LocalClaim claim) {
     /** For how long after an operation a request for another of its volumes is taken to mean the same. */
     private static final Duration SAME_REQUEST = Duration.ofMinutes(15);
 
@@ -32,7 +32,7 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
                 .flatMap(other -> LocalClaim.find(facts.feed(), other.key()).stream())
                 .filter(other -> facts.home(other.volume()).equals(home))
                 .filter(other -> takes(other, group.contains(other.volumeName())));
-        return facts.replacesUnits() ? Stream.concat(Stream.of(claim), others).toList() : List.of(claim);
+        return facts.replacesGroups() ? Stream.concat(Stream.of(claim), others).toList() : List.of(claim);
     }
 
     private boolean takes(LocalClaim other, boolean sharesPods) {
@@ -46,17 +46,17 @@ record OperationUnit(Facts facts, VolumeOperation operation, LocalClaim claim) {
                 && !restoresAll().equals("false")
                 && (facts.standbys(other.volumeName()).isEmpty() || isRequested(other));
         return (operation.type() == Type.PROMOTE || isRestorable)
-                && (sharesPods || units(other).anyMatch(units(claim).toList()::contains));
+                && (sharesPods || groupNames(other).anyMatch(groupNames(claim).toList()::contains));
     }
 
     /** Standby copies and backups tell what belongs together when no pod does. */
-    private Stream<String> units(LocalClaim of) {
+    private Stream<String> groupNames(LocalClaim of) {
         return facts.feed().list(FeedFilter.of(Resources.VOLUME_COPIES)).objects().stream()
                 .map(OperationCopies::view)
                 .filter(copy ->
                         copy.volume().equals(of.volumeName()) && copy.interval().isPositive())
-                .map(VolumeCopy::unit)
-                .filter(unit -> !unit.isEmpty());
+                .map(VolumeCopy::groupName)
+                .filter(name -> !name.isEmpty());
     }
 
     String snapshot(LocalClaim of) {

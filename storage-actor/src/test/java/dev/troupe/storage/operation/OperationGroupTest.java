@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Replacements for a pod with the volumes "data" and "log". */
-class OperationUnitTest {
+class OperationGroupTest {
     private final OperatedCluster cluster = new OperatedCluster();
 
     @BeforeEach
@@ -137,12 +137,12 @@ class OperationUnitTest {
     }
 
     @Test
-    void aRestorationOfAllFetchesOneUnitAndSavesBoth() {
+    void aRestorationOfAllFetchesOneGroupAndSavesBoth() {
         cluster.annotate(cluster.request(Type.RESTORE), VolumeOperation.RESTORE_ALL, "true");
         cluster.settleUntil(() -> cluster.copies().size() > 2);
         assertThat(cluster.copies())
                 .filteredOn(copy -> !copy.sourceBackup().isEmpty())
-                .extracting(VolumeCopy::unitSize)
+                .extracting(VolumeCopy::groupSize)
                 .containsExactly(2, 2);
         cluster.settle();
         assertBoth("n1", "backup");
@@ -254,7 +254,7 @@ class OperationUnitTest {
     }
 
     @Test
-    void aPromotionTakesTheUnitWithoutAPodAndIsSilentAboutTheDeadNode() {
+    void aPromotionTakesTheGroupWithoutAPodAndIsSilentAboutTheDeadNode() {
         cluster.annotate(OperatedCluster.CLASS, VolumePolicy.STANDBY, "10s");
         cluster.settle();
         cluster.wanted.clear();

@@ -8,10 +8,10 @@ package dev.troupe.protocol.node;
  * @param containerd whether it also updates containerd from its system's package sources
  * @param timeoutSeconds how long the node may take to become ready, and how long it waits for the signal to proceed
  */
-public record UpgradeOrder(String sha256, boolean rollback, boolean containerd, long timeoutSeconds) {
+public record UpgradeRequest(String sha256, boolean rollback, boolean containerd, long timeoutSeconds) {
     private static final long DAY_SECONDS = 86_400;
 
-    public UpgradeOrder {
+    public UpgradeRequest {
         if (!sha256.matches("[0-9a-f]{64}")) {
             throw new IllegalArgumentException("this is no SHA-256 digest: " + sha256);
         }
@@ -21,7 +21,7 @@ public record UpgradeOrder(String sha256, boolean rollback, boolean containerd, 
     }
 
     /** Whether both have the same result. */
-    public boolean isSameWork(UpgradeOrder other) {
+    public boolean isSameWork(UpgradeRequest other) {
         return sha256.equals(other.sha256) && rollback == other.rollback && containerd == other.containerd;
     }
 }
