@@ -20,7 +20,7 @@ const FIGURES: [metric: string, name: string, scale: Scale][] = [
 export const JVM_METRICS = [...Object.keys(LINES), ...FIGURES.map(([metric]) => metric)].join();
 
 /** A maximal heap of more than so many limits is not drawn, since it would press the limit and all other lines to the axis. */
-const MOST_LIMITS = 4;
+const MAX_LIMITS = 4;
 
 export interface Jvm {
   container: string;
@@ -41,7 +41,7 @@ function jvmOf(usage: KeptUsage, container: string, limit: number | null): Jvm {
   const drawn = series.filter(({ metric }) => metric in LINES);
   const { times, lines } = curvesBy({ ...usage, series: drawn }, ({ metric }) => LINES[metric] ?? metric);
   const fitted = lines.map((line) =>
-    line.name === LINES.heapMax && limit !== null && line.last > MOST_LIMITS * limit
+    line.name === LINES.heapMax && limit !== null && line.last > MAX_LIMITS * limit
       ? { ...line, values: line.values.map(() => null), note: "far above the chart" }
       : line,
   );

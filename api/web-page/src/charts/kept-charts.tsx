@@ -22,7 +22,7 @@ import { COUNT, CPU, MEMORY, RATE, SHARE } from "./scales";
 import { quantity } from "./usage";
 
 const POLL_MILLIS = 15_000;
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 /** A chart of the past also shows what followed its moment, in this share of its width. */
 const AFTER = 0.2;
 const MARK_GAP = 0.07;
@@ -147,7 +147,7 @@ interface Props extends Bounds {
 
 /** The table below the chart says the same in words. */
 function KeptChart({ title, scale, curves, names, period, changes, moment, request, limit, limitName, figures = [] }: Props) {
-  const highest = new Set(curves.lines.toSorted((a, b) => b.highest - a.highest).slice(0, MOST_LINES));
+  const highest = new Set(curves.lines.toSorted((a, b) => b.highest - a.highest).slice(0, MAX_LINES));
   const lines = curves.lines
     .filter((line) => highest.has(line))
     .map((line) => ({ ...line, colour: `oklch(0.62 0.15 ${hueOf(names.indexOf(line.name))})` }));

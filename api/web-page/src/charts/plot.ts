@@ -83,7 +83,7 @@ export const openPlot = (place: HTMLElement, { format, steps }: Scale, pointed: 
       scales: {
         x: { range: () => range(shown) },
         y: {
-          range: (_plot, _least, most) => [0, 1.1 * Math.max(most ?? 0, steps[1] ?? 1, shown.request ?? 0, shown.limit ?? 0)],
+          range: (_plot, _min, max) => [0, 1.1 * Math.max(max ?? 0, steps[1] ?? 1, shown.request ?? 0, shown.limit ?? 0)],
         },
       },
       axes: [

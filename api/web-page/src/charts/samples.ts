@@ -10,7 +10,7 @@ export interface Sample extends Usage {
 export const SAMPLE_SECONDS = 5;
 const KEPT_SECONDS = 3600;
 /** So many charts go on when their tab is left. */
-const MOST_RECORDINGS = 4;
+const MAX_RECORDINGS = 4;
 
 /** What a node, a pod or a list of pods uses in all; null if nothing is measured. */
 export function total(answer: Metrics | { items: Metrics[] }): Usage | null {
@@ -77,7 +77,7 @@ export function useSamples(api: Api, path: string): Pick<Recording, "samples" | 
     recordings.delete(path);
     recordings.set(path, recording);
     if (!isRunning) void record(api, path, recording);
-    for (const [oldest, { end }] of [...recordings].slice(0, -MOST_RECORDINGS)) {
+    for (const [oldest, { end }] of [...recordings].slice(0, -MAX_RECORDINGS)) {
       end.abort();
       recordings.delete(oldest);
     }

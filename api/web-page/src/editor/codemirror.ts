@@ -66,11 +66,11 @@ const shown = Annotation.define<boolean>();
 
 /** Replaces only what differs, so that the cursor and the scroll position stay. */
 function difference(old: string, text: string) {
-  const most = Math.min(old.length, text.length);
+  const max = Math.min(old.length, text.length);
   let from = 0;
   let tail = 0;
-  while (from < most && old[from] === text[from]) from++;
-  while (from + tail < most && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
+  while (from < max && old[from] === text[from]) from++;
+  while (from + tail < max && old.at(-1 - tail) === text.at(-1 - tail)) tail++;
   return { from, to: old.length - tail, insert: text.slice(from, text.length - tail) };
 }
 

@@ -6,7 +6,7 @@ import { parseExactly, withoutOwners } from "./yaml";
 export const yamlOf = async (response: Response) => withoutOwners(parseExactly(await response.text()));
 
 /** A status may change again between reading and writing. */
-const MOST_ATTEMPTS = 3;
+const MAX_ATTEMPTS = 3;
 
 /**
  * Replaces an object with a draft, or only asks whether the server would do so. A status that has changed meanwhile is no
@@ -26,7 +26,7 @@ export async function replace(api: Api, path: string, draft: Draft, onlyCheck: b
       const theirs = await yamlOf(await api.get(path));
       if (theirs === draft.base) throw failure;
       const merged = differsOnlyInStatus(draft.base, theirs) ? merge(draft.base, draft.text, theirs) : null;
-      if (merged === null || attempt === MOST_ATTEMPTS) return { theirs };
+      if (merged === null || attempt === MAX_ATTEMPTS) return { theirs };
       text = merged;
     }
   }

@@ -27,7 +27,7 @@ interface Props {
 /** The width of each column in pixels. It comes from all rows, so that it stays the same while they scroll. */
 function widthsOf(fields: Field[], rows: Row[]): number[] {
   return fields.map(({ name, text, tone }, index) => {
-    const longest = rows.reduce((most, row) => Math.max(most, text(row, null).length), 0);
+    const longest = rows.reduce((max, row) => Math.max(max, text(row, null).length), 0);
     const widest = index === 0 && isNarrow() ? NARROW_CHARACTERS : WIDEST_CHARACTERS;
     return Math.ceil(Math.max(name.length * 7.5 + 14, Math.min(longest + 1, widest) * (tone ? 8 : 7.5) + (tone ? 16 : 0)) + 24);
   });

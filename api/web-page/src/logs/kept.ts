@@ -32,7 +32,7 @@ export class KeptLines {
   private readonly hues = new Map<string, number>();
   private count = 0;
 
-  constructor(private readonly most: number) {}
+  constructor(private readonly max: number) {}
 
   /** @throws Refusal if the answer broke off. Its lines up to there are taken */
   add(entries: Entry[]): void {
@@ -46,7 +46,7 @@ export class KeptLines {
       return [lineOf({ id: this.count++, source: { key, namespace: "", pod, container }, hue, time }, line, ansiReader())];
     });
     const added = fresh.filter((line) => !known.has(identity(line)));
-    if (added.length > 0) this.lines = merged(this.lines, added).slice(-this.most);
+    if (added.length > 0) this.lines = merged(this.lines, added).slice(-this.max);
     this.away = entries.flatMap(({ missing, reason }) => (missing ? [awayText(missing, reason)] : []));
     for (const { notice, error } of entries) {
       if (notice) this.notices.add(notice);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clipped, finder, type Line, MOST_CHARACTERS, MOST_LINES, marked, merged } from "./lines";
+import { clipped, finder, type Line, MAX_CHARACTERS, MAX_LINES, marked, merged } from "./lines";
 import { sortable } from "./log";
 
 const line = (text: string, second = "05") => ({ text, rank: sortable(`2026-01-02T03:04:${second}Z`) }) as Line;
@@ -12,11 +12,11 @@ test("lines are in the order of their times, and else of their arrival", () => {
 
 test("the oldest lines go when there are too many, or too much text", () => {
   const many = merged(
-    Array.from({ length: MOST_LINES }, (_, index) => line(`${index}`)),
+    Array.from({ length: MAX_LINES }, (_, index) => line(`${index}`)),
     [line("new")],
   );
-  expect([many.length, many[0]?.text, many.at(-1)?.text]).toEqual([MOST_LINES, "1", "new"]);
-  const half = line("x".repeat(MOST_CHARACTERS / 2));
+  expect([many.length, many[0]?.text, many.at(-1)?.text]).toEqual([MAX_LINES, "1", "new"]);
+  const half = line("x".repeat(MAX_CHARACTERS / 2));
   expect(merged([line("old"), half], [half])).toEqual([half, half]);
   expect(clipped("x".repeat(16_005))).toBe(`${"x".repeat(16_000)}… (5 more characters)`);
 });

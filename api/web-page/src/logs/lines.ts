@@ -17,8 +17,8 @@ export interface Line {
   spans: Span[];
 }
 
-export const MOST_LINES = 20_000;
-export const MOST_CHARACTERS = 5_000_000;
+export const MAX_LINES = 20_000;
+export const MAX_CHARACTERS = 5_000_000;
 const LONGEST_LINE = 16_000;
 
 /** The start of a line. It is a copy, since a slice would keep the whole text in memory. */
@@ -63,7 +63,7 @@ export function merged(known: Line[], fresh: Line[]): Line[] {
   let characters = 0;
   const dropped = all.findLastIndex(({ text }, index) => {
     characters += text.length;
-    return characters > MOST_CHARACTERS || all.length - index > MOST_LINES;
+    return characters > MAX_CHARACTERS || all.length - index > MAX_LINES;
   });
   return all.slice(dropped + 1);
 }

@@ -12,7 +12,7 @@ import { KeptLogs } from "./kept-logs";
 import { finder, marksAmong } from "./lines";
 import { LogText } from "./log-text";
 import { usePodsOf } from "./pods-of";
-import { MOST_SOURCES, sourcesOf } from "./sources";
+import { MAX_SOURCES, sourcesOf } from "./sources";
 import { ALL, Switch, useLogTools } from "./tools";
 import { useLines } from "./use-lines";
 import "./logs.css";
@@ -47,7 +47,7 @@ function Reader({ kind, object }: ObjectProps) {
     go({ previous: isPrevious ? "1" : null }, true);
   };
   const all = useMemo(() => sourcesOf(pods.objects, container, choice.previous), [pods.objects, container, choice.previous]);
-  const sources = useMemo(() => all.slice(0, MOST_SOURCES), [all]);
+  const sources = useMemo(() => all.slice(0, MAX_SOURCES), [all]);
   const { lines, problem, isLoading } = useLines(now, sources, choice, container);
   const find = useMemo(() => finder(search), [search]);
   const found = useMemo(() => (find ? lines.filter(({ text }) => text.search(find) >= 0) : lines), [lines, find]);

@@ -9,7 +9,7 @@ export interface Source {
   container: string;
 }
 
-export const MOST_SOURCES = 20;
+export const MAX_SOURCES = 20;
 
 /**
  * The containers that have a log, those of the newest pods first.

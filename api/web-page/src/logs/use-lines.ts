@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { Api } from "../api/api";
 import { ansiReader } from "./ansi";
-import { hueOf, type Line, lineOf, MOST_CHARACTERS, MOST_LINES, merged } from "./lines";
+import { hueOf, type Line, lineOf, MAX_CHARACTERS, MAX_LINES, merged } from "./lines";
 import { type LogChoice, readLog } from "./log";
 import type { Source } from "./sources";
 
@@ -70,7 +70,7 @@ class Collector {
       this.fresh.push(line);
       this.freshCharacters += line.text.length;
       // Timers of a hidden tab run seldom.
-      if (this.fresh.length > MOST_LINES || this.freshCharacters > MOST_CHARACTERS) this.merge();
+      if (this.fresh.length > MAX_LINES || this.freshCharacters > MAX_CHARACTERS) this.merge();
     };
     const failed = (reason: string | null) => {
       this.hasChanged ||= this.problems.get(key) !== (reason ?? "");

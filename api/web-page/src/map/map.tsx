@@ -13,7 +13,7 @@ import { useMoves } from "./use-moves";
 import "./map.css";
 
 /** With more pods than this, each is a square. */
-const MOST_NAMES = 150;
+const MAX_NAMES = 150;
 /** Drawing thousands at once would block the page for a moment. */
 const PODS_PER_FRAME = 500;
 const LEGEND = { good: "Ready", busy: "Not ready", bad: "Failing", done: "Completed" };
@@ -67,7 +67,7 @@ export default function NodeMap() {
       <Problem text={pods.problem || nodes.problem} />
       {pods.forbidden && <Empty>You may not list pods {namespace ? `in ${namespace}` : "in all namespaces. Choose one"}.</Empty>}
       {names.length === 0 && !pods.forbidden && <Empty>{pods.loaded ? "There are no nodes and no pods." : "Loading…"}</Empty>}
-      <div class={shown.length <= MOST_NAMES ? "map-nodes" : "map-nodes dense"}>
+      <div class={shown.length <= MAX_NAMES ? "map-nodes" : "map-nodes dense"}>
         {names.slice(0, drawn).map((name) => (
           <NodeCard
             key={name}
@@ -75,7 +75,7 @@ export default function NodeMap() {
             node={known.get(name)}
             isGone={known.size > 0 && !known.has(name)}
             dots={placed.get(name) ?? []}
-            hasNames={shown.length <= MOST_NAMES}
+            hasNames={shown.length <= MAX_NAMES}
           />
         ))}
       </div>

@@ -2,8 +2,8 @@ import type { RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Dot, type Move, movesBetween, type Vacancy } from "./placement";
 
-const MOST_FLIGHTS = 40;
-const MOST_LISTED = 8;
+const MAX_FLIGHTS = 40;
+const MAX_LISTED = 8;
 const FLIGHT: KeyframeAnimationOptions = { duration: 900, easing: "ease-in-out" };
 
 export type SeenMove = Move & { time: number };
@@ -12,7 +12,7 @@ export type SeenMove = Move & { time: number };
 function fly(map: HTMLElement, moves: Move[]): void {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   const find = (key: string, value: string) => map.querySelector(`[data-${key}="${CSS.escape(value)}"]`);
-  const flights = moves.slice(0, MOST_FLIGHTS).map(({ from, to }) => {
+  const flights = moves.slice(0, MAX_FLIGHTS).map(({ from, to }) => {
     const pod = find("pod", to.uid);
     return {
       pod,
@@ -55,7 +55,7 @@ export function useMoves(map: RefObject<HTMLElement | null>, dots: Dot[] | null,
     if (isBackwards) setSeen([]);
     if (moves.length === 0 || !map.current) return;
     fly(map.current, moves);
-    setSeen((earlier) => [...moves.map((move) => ({ ...move, time })), ...earlier].slice(0, MOST_LISTED));
+    setSeen((earlier) => [...moves.map((move) => ({ ...move, time })), ...earlier].slice(0, MAX_LISTED));
   }, [dots]);
   return seen;
 }

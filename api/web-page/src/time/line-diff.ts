@@ -6,7 +6,7 @@ export interface DiffLine {
 }
 
 /** Beyond this many changed lines, the search would block the page. The texts are then shown as removed and added. */
-const MOST_EDITS = 2000;
+const MAX_EDITS = 2000;
 
 const linesOf = (text: string) => (text === "" ? [] : text.replace(/\n$/, "").split("\n"));
 const signed = (sign: DiffLine["sign"], lines: string[]) => lines.map((text): DiffLine => ({ sign, text }));
@@ -15,7 +15,7 @@ const signed = (sign: DiffLine["sign"], lines: string[]) => lines.map((text): Di
 export function diffLines(before: string, after: string): DiffLine[] {
   const a = linesOf(before);
   const b = linesOf(after);
-  const runs = diffArrays(a, b, { maxEditLength: MOST_EDITS });
+  const runs = diffArrays(a, b, { maxEditLength: MAX_EDITS });
   if (!runs) return [...signed("-", a), ...signed("+", b)];
   return runs.flatMap(({ added, removed, value }) => signed(added ? "+" : removed ? "-" : " ", value));
 }

@@ -11,7 +11,7 @@ import { ONLY_BOOKKEEPING, summary } from "./story";
 import { insist, refused } from "./use-answer";
 
 const POLL_MILLIS = 10_000;
-const MOST_MARKS = 100;
+const MAX_MARKS = 100;
 
 /** The ConfigMaps and Secrets that an object uses. */
 export function settingsOf(object: KubeObject): Place[] {
@@ -55,8 +55,8 @@ export function useRelatedChanges(props: ObjectProps, span: number, end: number 
     const readUpTo = new Map<Place, number>();
     const show = () => {
       const all = [...found.values()].sort((a, b) => a.revision - b.revision);
-      const cut = all.length > MOST_MARKS ? [`Only the last ${MOST_MARKS} changes are marked.`] : [];
-      if (!signal.aborted) setRelated({ changes: all.slice(-MOST_MARKS), notes: [...notes.values(), ...cut] });
+      const cut = all.length > MAX_MARKS ? [`Only the last ${MAX_MARKS} changes are marked.`] : [];
+      if (!signal.aborted) setRelated({ changes: all.slice(-MAX_MARKS), notes: [...notes.values(), ...cut] });
     };
     const failed = (subject: string) => (failure: unknown) => {
       notes.set(subject, `The changes of ${subject} are not marked: ${refused(failure).problem || "you may not read them"}`);

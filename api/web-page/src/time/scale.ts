@@ -15,7 +15,7 @@ export interface Period {
 export const SPANS = [MINUTE, 5 * MINUTE, 15 * MINUTE, HOUR, 6 * HOUR, DAY, 7 * DAY];
 const TICKS = [10, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400, 172_800, 345_600];
 
-export const clamp = (value: number, least: number, most: number) => Math.min(Math.max(value, least), most);
+export const clamp = (value: number, min: number, max: number) => Math.min(Math.max(value, min), max);
 
 /** At most a span, and only what the history has. @param end null to end now */
 export function periodOf(span: number, end: number | null, begins: number, now: number): Period {
@@ -30,8 +30,8 @@ export const endAround = (moment: number, span: number, now: number) => (moment 
 export const placeOf = (time: number, { from, to }: Period) => (time - from) / (to - from);
 
 /** Round times of the local clock. @param ahead how far that is ahead of UTC */
-export function ticksOf({ from, to }: Period, most: number, ahead: number): number[] {
-  const step = (TICKS.find((seconds) => (to - from) / (seconds * SECOND) <= most) ?? 604_800) * SECOND;
+export function ticksOf({ from, to }: Period, max: number, ahead: number): number[] {
+  const step = (TICKS.find((seconds) => (to - from) / (seconds * SECOND) <= max) ?? 604_800) * SECOND;
   const ticks = [];
   for (let tick = Math.ceil((from + ahead) / step) * step - ahead; tick <= to; tick += step) ticks.push(tick);
   return ticks;

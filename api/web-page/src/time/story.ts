@@ -2,7 +2,7 @@ import type { Change } from "./journal";
 
 const BOOKKEEPING = /^metadata\.(managedFields|generation|resourceVersion|annotations\.kubectl\.kubernetes\.io\/last-applied)/;
 export const ONLY_BOOKKEEPING = "no field changed";
-const MOST_FIELDS = 3;
+const MAX_FIELDS = 3;
 const LONGEST_VALUE = 40;
 /** One command writes its objects within this time of each other. */
 const BURST_GAP_MILLIS = 2000;
@@ -25,8 +25,8 @@ export function summary({ facts, patch }: Pick<Change, "facts" | "patch">): stri
   if (told.length > 0) return told.join("; ");
   if (!patch) return "updated";
   const fields = fieldsOf(patch, "");
-  const more = fields.length > MOST_FIELDS ? ` and ${fields.length - MOST_FIELDS} more` : "";
-  return fields.slice(0, MOST_FIELDS).join(", ") + more || ONLY_BOOKKEEPING;
+  const more = fields.length > MAX_FIELDS ? ` and ${fields.length - MAX_FIELDS} more` : "";
+  return fields.slice(0, MAX_FIELDS).join(", ") + more || ONLY_BOOKKEEPING;
 }
 
 /** Each change of a person alone, and those of controllers and nodes between them together. */

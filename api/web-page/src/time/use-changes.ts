@@ -9,8 +9,8 @@ const POLL_MILLIS = 3000;
 const GAP_MILLIS = 30_000;
 const FIRST_REVISIONS = 2000;
 /** One search of all objects ends after this many revisions, and the user may ask for more. */
-const MOST_REVISIONS = 100_000;
-const MOST_KEPT = 5000;
+const MAX_REVISIONS = 100_000;
+const MAX_KEPT = 5000;
 /** Operators write these all the time, with the origin of a person. */
 const NOISE = new Set(["events", "leases.coordination.k8s.io"]);
 
@@ -56,7 +56,7 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
         oldest = newest;
       }
       // The rows of one object have an index.
-      const limit = Math.max(compacted, filter.object ? 0 : oldest - MOST_REVISIONS);
+      const limit = Math.max(compacted, filter.object ? 0 : oldest - MAX_REVISIONS);
       for (let length = FIRST_REVISIONS; changes.length < wanted && oldest > limit; length *= 4) {
         const after = Math.max(limit, oldest - length);
         changes = changes.concat((await read({ from: after + 1, to: oldest })).found);
@@ -82,7 +82,7 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
       readAt = Date.now();
       // New rows do not push out those that the user is reading.
       wanted = Math.min(wanted + added.length, Math.max(wanted, 10 * page));
-      const dropped = changes.splice(Math.max(MOST_KEPT, wanted));
+      const dropped = changes.splice(Math.max(MAX_KEPT, wanted));
       oldest = dropped[0]?.revision ?? oldest;
       show();
     };
