@@ -54,7 +54,7 @@ public final class BackupTrial {
         return restored.stream()
                 .filter(object -> object.key().resource().equals(Resources.VOLUME_COPIES))
                 .map(object -> new VolumeCopy(object.view()))
-                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.BACKUP && copy.follows())
+                .filter(copy -> copy.purpose() == VolumeCopy.Purpose.BACKUP && copy.hasInterval())
                 .filter(copy -> !latest.containsKey(copy.volume()))
                 .map(VolumeCopy::claim)
                 .toList();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 record BackupNode(
         String name,
         String hostname,
-        boolean hasArchive,
-        boolean isFenced,
+        boolean hasBackupTarget,
+        boolean isOutOfService,
         @Nullable Instant awaySince) {
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
@@ -43,10 +43,10 @@ record BackupNode(
     }
 
     boolean canBegin() {
-        return hasArchive && isReady();
+        return hasBackupTarget && isReady();
     }
 
     boolean canGoOn(Instant now) {
-        return hasArchive && !isFenced && (awaySince == null || now.isBefore(awaySince.plus(TIMEOUT)));
+        return hasBackupTarget && !isOutOfService && (awaySince == null || now.isBefore(awaySince.plus(TIMEOUT)));
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param group the subject and the other volumes of its pods
  * @param copies those of the volume
  * @param head the journal's revision, which makes names unique for all time
- * @param restored see {@link RestoredCluster#revision}
+ * @param lastRevisionBeforeRestore see {@link RestoredCluster#revision}
  */
 record BackupPlan(
         @Nullable BackupSubject subject,
@@ -44,7 +44,7 @@ record BackupPlan(
         Map<String, BackupNode> nodes,
         List<StoredObject> nodeObjects,
         long head,
-        long restored,
+        long lastRevisionBeforeRestore,
         Instant now) {
     /** For a malformed annotation, if neither a VolumeCopy nor the class has an interval. */
     private static final Duration FALLBACK_INTERVAL = Duration.ofDays(1);
@@ -89,6 +89,10 @@ record BackupPlan(
     Optional<Write> next() {
         if (unknownValue().isPresent()) {
             // It may stand for a recovery or a newer copy. The nodes go on with the backups that they have.
+            // A doubt is still recorded, because it keeps outdated standby copies from being promoted.
+            if (subject != null && !subject.isInDoubt() && wasBackedUpBeforeRestore(subject)) {
+                return Optional.of(setDoubt(subject, name("restore", subject)));
+            }
             return Optional.empty();
         }
         for (VolumeCopy copy : copies) {
@@ -144,7 +148,7 @@ record BackupPlan(
 
     /** Whether the recovery that has created a probe is over, or was one before the cluster's last restoration. */
     private boolean isOutdated(VolumeCopy probe, BackupSubject bound) {
-        return !bound.isInDoubt() || revision(probe) <= restored;
+        return !bound.isInDoubt() || revision(probe) <= lastRevisionBeforeRestore;
     }
 
     private Optional<Write> next(BackupSubject bound) {
@@ -152,8 +156,8 @@ record BackupPlan(
             boolean isStillBackedUp = current().isPresent();
             return isStillBackedUp ? discardAll() : new RecoveryPlan(this, bound).next();
         }
-        if (needsMark(bound)) {
-            return Optional.of(mark(bound, name("restore", bound)));
+        if (wasBackedUpBeforeRestore(bound)) {
+            return Optional.of(setDoubt(bound, name("restore", bound)));
         }
         // A backup of a part of the group would become the latest, and match no backup of the rest.
         boolean isGroupSuspended = group.stream()
@@ -176,8 +180,9 @@ record BackupPlan(
     }
 
     /** Whether the volume's backups were requested before the cluster was restored, so that it must be marked as in doubt. */
-    boolean needsMark(BackupSubject of) {
-        return activeCopies(of.copies(), Purpose.BACKUP).stream().anyMatch(backup -> revision(backup) <= restored);
+    boolean wasBackedUpBeforeRestore(BackupSubject of) {
+        return activeCopies(of.copies(), Purpose.BACKUP).stream()
+                .anyMatch(backup -> revision(backup) <= lastRevisionBeforeRestore);
     }
 
     private Optional<BackupSubject> member(String volume) {
@@ -187,7 +192,7 @@ record BackupPlan(
     }
 
     private boolean isSuspended(BackupSubject of) {
-        return of.isInDoubt() || needsMark(of) || of.isBeingRestored();
+        return of.isInDoubt() || wasBackedUpBeforeRestore(of) || of.isBeingRestored();
     }
 
     /** Empty if the volume is to have no backups. */
@@ -255,11 +260,11 @@ record BackupPlan(
         }
         return home.canBegin()
                 ? Optional.of(home)
-                : anyArchive(copyGroup.volumes().getFirst());
+                : anyNodeWithBackupTarget(copyGroup.volumes().getFirst());
     }
 
     /** The volumes of workers are spread over the control nodes. */
-    Optional<BackupNode> anyArchive(String volume) {
+    Optional<BackupNode> anyNodeWithBackupTarget(String volume) {
         List<BackupNode> able = nodes.values().stream()
                 .filter(BackupNode::canBegin)
                 .sorted(Comparator.comparing(BackupNode::name))
@@ -279,7 +284,7 @@ record BackupPlan(
                 .min(Comparator.comparing((BackupNode node) -> !node.isReady()).thenComparing(BackupNode::name));
     }
 
-    static Write mark(BackupSubject bound, @Nullable String value) {
+    static Write setDoubt(BackupSubject bound, @Nullable String value) {
         ObjectNode patch = Json.object();
         patch.putObject("metadata").putObject("annotations").put(VolumeHome.IN_DOUBT, value);
         return new Write.Patch(bound.volume().key(), patch);

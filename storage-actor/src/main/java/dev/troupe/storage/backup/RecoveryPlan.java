@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param subject the volume that is in doubt
  */
 record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
-    private static final String FENCE = ". If that machine is lost, delete its Node";
+    private static final String DELETE_NODE_ADVICE = ". If that machine is lost, delete its Node";
 
     /** What is known of a volume's content on its own node. */
     private enum Content {
@@ -44,7 +44,8 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
     /** Returns the next write; empty while a ready node has yet to answer its probe. */
     Optional<Write> next() {
-        if (subject.replacement().isPresent()) {
+        boolean operationHasTakenOver = subject.replacement().isPresent();
+        if (operationHasTakenOver) {
             return Optional.of(endDoubt());
         }
         return switch (content(subject)) {
@@ -67,11 +68,11 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
     private boolean isHomeInService(BackupSubject volume) {
         Optional<BackupNode> home = plan.home(volume);
-        return home.isPresent() && !home.get().isFenced();
+        return home.isPresent() && !home.get().isOutOfService();
     }
 
     private Write endDoubt() {
-        return BackupPlan.mark(subject, null);
+        return BackupPlan.setDoubt(subject, null);
     }
 
     private Optional<Write> askOwnNode() {
@@ -80,7 +81,8 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
             return Optional.of(BackupPlan.create(plan.draft("probe", Purpose.FORMER, home, subject)));
         }
         if (!home.isReady()) {
-            return Optional.of(new Write.Wait("the node " + home.name() + " may still have the volume" + FENCE));
+            return Optional.of(
+                    new Write.Wait("the node " + home.name() + " may still have the volume" + DELETE_NODE_ADVICE));
         }
         return Optional.empty();
     }
@@ -96,7 +98,7 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
 
         List<BackupSubject> lost = new ArrayList<>();
         for (BackupSubject other : plan.group()) {
-            boolean mayBeLost = other.isInDoubt() || plan.needsMark(other);
+            boolean mayBeLost = other.isInDoubt() || plan.wasBackedUpBeforeRestore(other);
             if (mayBeLost && content(other) == Content.UNREPORTED) {
                 return await("it is not known yet whether the other volumes of its pods are lost");
             }
@@ -133,11 +135,13 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
             boolean hasReported = !standby.message().isEmpty();
             boolean isNodeReady = plan.node(standby.node()).orElseThrow().isReady();
             if (!hasReported || !isNodeReady) {
-                return await("the node " + standby.node() + " has not reported its standby copy yet" + FENCE);
+                return await(
+                        "the node " + standby.node() + " has not reported its standby copy yet" + DELETE_NODE_ADVICE);
             }
             long revision = Long.parseLong(ObjectMetaView.of(standby.tree()).resourceVersion());
-            boolean isReportOutdated = revision <= plan.restored();
+            boolean isReportOutdated = revision <= plan.lastRevisionBeforeRestore();
             if (isReportOutdated) {
+                // The node then writes the message again, which proves that its report is fresh.
                 return new Write.ClearMessage(standby);
             }
         }
@@ -145,8 +149,8 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
             return request(Type.RESTORE, "");
         }
 
-        boolean hasBackupTarget = plan.nodes().values().stream().anyMatch(BackupNode::hasArchive);
-        if (hasBackupTarget) {
+        boolean clusterHasBackups = plan.nodes().values().stream().anyMatch(BackupNode::hasBackupTarget);
+        if (clusterHasBackups) {
             if (subject.activeCopy(Purpose.SNAPSHOT).isEmpty()) {
                 return askForLatestBackup();
             }
@@ -161,7 +165,7 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
     }
 
     private Write askForLatestBackup() {
-        Optional<BackupNode> node = plan.anyArchive(subject.local().volumeName());
+        Optional<BackupNode> node = plan.anyNodeWithBackupTarget(subject.local().volumeName());
         if (node.isEmpty()) {
             return await("no control node with a backup target is ready");
         }
@@ -208,9 +212,10 @@ record RecoveryPlan(BackupPlan plan, BackupSubject subject) {
     private List<VolumeCopy> standbys(BackupSubject volume) {
         List<VolumeCopy> standbys = new ArrayList<>();
         for (VolumeCopy copy : volume.copies()) {
-            boolean isStandby = copy.purpose() == Purpose.STANDBY && copy.follows() && copy.phase() != Phase.INSTALLED;
+            boolean isStandby =
+                    copy.purpose() == Purpose.STANDBY && copy.hasInterval() && copy.phase() != Phase.INSTALLED;
             Optional<BackupNode> node = plan.node(copy.node());
-            boolean isInService = node.isPresent() && !node.get().isFenced();
+            boolean isInService = node.isPresent() && !node.get().isOutOfService();
             if (isStandby && isInService && !node.equals(plan.home(volume))) {
                 standbys.add(copy);
             }

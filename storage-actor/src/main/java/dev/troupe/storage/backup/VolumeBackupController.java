@@ -150,7 +150,7 @@ public final class VolumeBackupController implements Reconciler<String> {
         if (write.isPresent()) {
             return execute(write.get(), subject);
         }
-        if (subject != null && nodes.values().stream().anyMatch(BackupNode::hasArchive)) {
+        if (subject != null && nodes.values().stream().anyMatch(BackupNode::hasBackupTarget)) {
             plan.current().filter(backup -> backup.isTooOld(now)).ifPresent(backup -> warnOfAge(subject, backup));
         }
         return CompletableFuture.completedFuture(

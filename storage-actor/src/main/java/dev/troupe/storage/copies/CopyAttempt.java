@@ -62,7 +62,7 @@ final class CopyAttempt implements IncomingBlocks.Progress {
             members.add(new CopyPlan.Member(copy, files.state(copy), hasVolume));
         }
         boolean usesTarget =
-                group.getFirst().purpose() == Purpose.BACKUP && group.getFirst().follows();
+                group.getFirst().purpose() == Purpose.BACKUP && group.getFirst().hasInterval();
         return CopyPlan.of(
                 members,
                 node.copies(),

@@ -56,7 +56,7 @@ record PauseBudget(Path folder, InstantSource clock) {
     }
 
     private static boolean isAutomatic(VolumeCopy copy) {
-        return copy.follows() || copy.isExpendable();
+        return copy.hasInterval() || copy.isExpendable();
     }
 
     private Path file(VolumeCopy copy) {

@@ -79,6 +79,10 @@ record OperationCopies(Facts facts, VolumeOperation operation) {
         if (operation.unknownValue().isPresent()) {
             return operation.unknownValue();
         }
+        if (!Facts.isHeld(operation)) {
+            // It has no copies yet, or none any more. Finished operations stay for a day, and must not scan all copies.
+            return Optional.empty();
+        }
         List<VolumeCopy> all = new ArrayList<>(incoming());
         created().forEach(copy -> all.add(view(copy)));
         return VolumeCopy.firstUnknown(all);

@@ -43,7 +43,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     private static final Duration GROUP_TIMEOUT = Duration.ofMinutes(1);
 
     /** @param hasVolume whether the node has content of the copy's volume */
-    public record Member(VolumeCopy copy, CopyOnDisk state, boolean hasVolume) {}
+    public record Member(VolumeCopy copy, CopyOnDisk onDisk, boolean hasVolume) {}
 
     /**
      * Plans each member by its {@link LocalCopyState}, and then one transfer for all members that need their source.
@@ -52,10 +52,10 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
      * @param targetSince since when the node has used its present backup target
      */
     public static CopyPlan of(List<Member> group, List<VolumeCopy> copiesOfNode, Instant targetSince, Instant now) {
-        CopyPlan plan = done();
+        CopyPlan plan = steps();
         List<VolumeCopy> toTransfer = new ArrayList<>();
         for (Member member : group) {
-            LocalCopyState state = LocalCopyState.of(member.copy(), member.state());
+            LocalCopyState state = LocalCopyState.of(member.copy(), member.onDisk());
             plan = plan.and(ofMember(member, state, now));
             if (state == LocalCopyState.NEEDS_SOURCE) {
                 toTransfer.add(member.copy());
@@ -66,12 +66,13 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         }
 
         VolumeCopy first = toTransfer.getFirst();
+        // A copy that is being installed has left its group, so it waits for nobody.
         boolean lacksMembers = first.install() == Install.NOT_YET && group.size() < first.groupSize();
         if (lacksMembers) {
             return plan.and(awaitMembers(first, now));
         }
         if (yieldsToMove(toTransfer, copiesOfNode)) {
-            return plan.again(now.plus(RECHECK));
+            return plan.dueNoLaterThan(now.plus(RECHECK));
         }
         if (first.purpose() == Purpose.BACKUP) {
             return plan.and(backUp(toTransfer, targetSince, now));
@@ -82,16 +83,16 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     private static CopyPlan ofMember(Member member, LocalCopyState state, Instant now) {
         VolumeCopy copy = member.copy();
         return switch (state) {
-            case DISCARDING -> discard(member).and(done(new DeleteFiles(copy), Report.of(copy, Phase.DISCARDED, "")));
+            case DISCARDING -> discard(member).and(steps(new DeleteFiles(copy), Report.of(copy, Phase.DISCARDED, "")));
             case PROBING ->
-                done(Report.of(copy, member.hasVolume() ? Phase.READY : Phase.LOST, ""))
-                        .again(now.plus(RECHECK));
-            case ABANDONED -> done(new DeleteFiles(copy)).and(lost(copy, now));
+                steps(Report.of(copy, member.hasVolume() ? Phase.READY : Phase.LOST, ""))
+                        .dueNoLaterThan(now.plus(RECHECK));
+            case ABANDONED -> steps(new DeleteFiles(copy)).and(lost(copy, now));
             case INSTALLED -> installed(member, now);
             case LOST -> lost(copy, now);
-            case COMPLETE -> use(copy, ((CopyOnDisk.Complete) member.state()).describe(Json.object()));
-            case READY_WITHOUT_FILE -> use(copy, Json.object());
-            case NEEDS_SOURCE -> done(new Report(copy, standbyStatus(copy, member.state())));
+            case COMPLETE -> reportOrInstall(copy, ((CopyOnDisk.Complete) member.onDisk()).describe(Json.object()));
+            case READY_WITHOUT_FILE -> reportOrInstall(copy, Json.object());
+            case NEEDS_SOURCE -> steps(new Report(copy, standbyStatus(copy, member.onDisk())));
         };
     }
 
@@ -117,7 +118,7 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     public static CopyPlan giveUp(List<VolumeCopy> group) {
         String message =
                 "the node " + group.getFirst().node() + " has deleted this copy, because its disk is nearly full";
-        return each(group, copy -> done(Report.of(copy, Phase.LOST, message), new DeleteFiles(copy)));
+        return each(group, copy -> steps(Report.of(copy, Phase.LOST, message), new DeleteFiles(copy)));
     }
 
     /**
@@ -135,16 +136,19 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
     private static CopyPlan fetch(List<VolumeCopy> group, Instant now) {
         VolumeCopy first = group.getFirst();
         CopyAction transfer = first.sourceBackup().isEmpty() ? new Refresh(group) : new FindBackups(group);
-        return done(transfer).and(useAll(group)).again(nextRenewal(first, now));
+        return steps(transfer).and(reportOrInstallAll(group)).dueNoLaterThan(nextRenewal(first, now));
     }
 
     private static CopyPlan backUp(List<VolumeCopy> group, Instant targetSince, Instant now) {
         Instant due = backupDue(group, targetSince, now);
         if (due.isAfter(now)) {
-            return useAll(group).again(due);
+            return reportOrInstallAll(group).dueNoLaterThan(due);
         }
-        CopyPlan deleteFiles = each(group, copy -> done(new DeleteFiles(copy)));
-        return done(new BackUp(group)).and(deleteFiles).and(useAll(group)).again(nextRenewal(group.getFirst(), now));
+        CopyPlan deleteFiles = each(group, copy -> steps(new DeleteFiles(copy)));
+        return steps(new BackUp(group))
+                .and(deleteFiles)
+                .and(reportOrInstallAll(group))
+                .dueNoLaterThan(nextRenewal(group.getFirst(), now));
     }
 
     private static Instant backupDue(List<VolumeCopy> group, Instant targetSince, Instant now) {
@@ -166,72 +170,72 @@ public record CopyPlan(List<CopyAction> actions, Instant due) {
         return LocalCopyState.isPeriodic(copy) ? last.plus(copy.interval()) : Instant.MAX;
     }
 
-    private static CopyPlan useAll(List<VolumeCopy> group) {
-        return each(group, copy -> use(copy, Json.object()));
+    private static CopyPlan reportOrInstallAll(List<VolumeCopy> group) {
+        return each(group, copy -> reportOrInstall(copy, Json.object()));
     }
 
     /** Reports a copy that has its content as ready, or installs it if that is asked for. The facts are added to the report. */
-    private static CopyPlan use(VolumeCopy copy, ObjectNode facts) {
+    private static CopyPlan reportOrInstall(VolumeCopy copy, ObjectNode facts) {
         boolean installs = copy.install() != Install.NOT_YET;
         Report report = Report.of(copy, installs ? Phase.INSTALLED : Phase.READY, "");
         report.status().setAll(facts);
         return installs
-                ? done(new InstallVolume(copy), new MarkExecuted(copy), new DeleteFiles(copy), report)
-                : done(report);
+                ? steps(new InstallVolume(copy), new MarkExecuted(copy), new DeleteFiles(copy), report)
+                : steps(report);
     }
 
     private static CopyPlan installed(Member member, Instant now) {
         VolumeCopy copy = member.copy();
-        return done(new DeleteFiles(copy))
-                .and(member.hasVolume() ? done(Report.of(copy, Phase.INSTALLED, "")) : lost(copy, now));
+        return steps(new DeleteFiles(copy))
+                .and(member.hasVolume() ? steps(Report.of(copy, Phase.INSTALLED, "")) : lost(copy, now));
     }
 
     /** What discarding a copy does to the volume itself. */
     private static CopyPlan discard(Member member) {
         VolumeCopy copy = member.copy();
-        boolean isExecuted = member.state() instanceof CopyOnDisk.Executed;
+        boolean isExecuted = member.onDisk() instanceof CopyOnDisk.Executed;
         return switch (copy.purpose()) {
             // The volume has left this node. The mark keeps a restored object from deleting it again after its return.
-            case FORMER -> isExecuted ? done() : done(new DeleteVolume(copy), new MarkExecuted(copy));
+            case FORMER -> isExecuted ? steps() : steps(new DeleteVolume(copy), new MarkExecuted(copy));
             // The content was installed for a claim that no longer waits for it.
-            case NEW -> isExecuted ? done(new DeleteVolume(copy)) : done();
+            case NEW -> isExecuted ? steps(new DeleteVolume(copy)) : steps();
             // The move may have failed after the installation.
-            case MOVE -> isExecuted ? done(new MarkAbandoned(copy)) : done();
-            case SNAPSHOT, STANDBY, BACKUP, REVERT, UNKNOWN -> done();
+            case MOVE -> isExecuted ? steps(new MarkAbandoned(copy)) : steps();
+            case SNAPSHOT, STANDBY, BACKUP, REVERT, UNKNOWN -> steps();
         };
     }
 
     private static CopyPlan lost(VolumeCopy copy, Instant now) {
         boolean hasCause = copy.phase() == Phase.LOST && !copy.message().isEmpty();
         String cause = hasCause ? copy.message() : "the node " + copy.node() + " does not have this content";
-        return done(Report.of(copy, Phase.LOST, cause)).again(now.plus(RECHECK_LOST));
+        return steps(Report.of(copy, Phase.LOST, cause)).dueNoLaterThan(now.plus(RECHECK_LOST));
     }
 
     private static CopyPlan awaitMembers(VolumeCopy copy, Instant now) {
         Instant timeout = ObjectMetaView.of(copy.tree()).creationTimestamp().plus(GROUP_TIMEOUT);
         if (now.isBefore(timeout)) {
-            return done().again(timeout);
+            return steps().dueNoLaterThan(timeout);
         }
-        return done(
-                new Report(copy, Json.object().put("message", "waiting for the orders of the pod's other volumes")));
+        return steps(new Report(
+                copy, Json.object().put("message", "waiting for the VolumeCopies of the pod's other volumes")));
     }
 
     private static CopyPlan each(List<VolumeCopy> group, Function<VolumeCopy, CopyPlan> plan) {
-        return group.stream().map(plan).reduce(done(), CopyPlan::and);
+        return group.stream().map(plan).reduce(steps(), CopyPlan::and);
     }
 
     /** A plan with these actions, after which nothing is due. */
-    private static CopyPlan done(CopyAction... actions) {
+    private static CopyPlan steps(CopyAction... actions) {
         return new CopyPlan(List.of(actions), Instant.MAX);
     }
 
-    private CopyPlan again(Instant time) {
+    private CopyPlan dueNoLaterThan(Instant time) {
         return new CopyPlan(actions, time.isBefore(due) ? time : due);
     }
 
     private CopyPlan and(CopyPlan next) {
         return new CopyPlan(
                         Stream.concat(actions.stream(), next.actions.stream()).toList(), due)
-                .again(next.due);
+                .dueNoLaterThan(next.due);
     }
 }

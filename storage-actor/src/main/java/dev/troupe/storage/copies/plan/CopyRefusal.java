@@ -38,7 +38,7 @@ public final class CopyRefusal {
 
         // Content that is being replaced must not overwrite a standby copy, or become the latest backup.
         boolean isBeingReplaced = isClosed || VolumeContent.of(volume).equals(VolumeContent.NEW);
-        boolean isScheduled = copy.follows() || copy.isExpendable();
+        boolean isScheduled = copy.hasInterval() || copy.isExpendable();
         if (isBeingReplaced && isScheduled) {
             return Optional.of("the volume is being moved or replaced");
         }

@@ -86,6 +86,6 @@ enum LocalCopyState {
 
     /** Whether the copy is renewed at intervals. That ends when it is to be installed. */
     static boolean isPeriodic(VolumeCopy copy) {
-        return copy.follows() && copy.install() == Install.NOT_YET;
+        return copy.hasInterval() && copy.install() == Install.NOT_YET;
     }
 }

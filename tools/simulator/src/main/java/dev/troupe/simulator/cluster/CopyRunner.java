@@ -136,7 +136,7 @@ final class CopyRunner {
         private CompletionStage<?> failed(VolumeCopy copy, Throwable failure) {
             return report(
                     copy,
-                    CopyPlan.standbyStatus(copy, disk.member(copy).state()).put("message", Failures.text(failure)));
+                    CopyPlan.standbyStatus(copy, disk.member(copy).onDisk()).put("message", Failures.text(failure)));
         }
 
         CompletionStage<Instant> execute(CopyPlan plan) {

@@ -344,7 +344,7 @@ final class VolumeInvariants {
 
     private boolean isComplete(VolumeCopy copy) {
         return copy.phase() != VolumeCopy.Phase.LOST
-                && disk(copy.node()).member(copy).state() instanceof CopyOnDisk.Complete;
+                && disk(copy.node()).member(copy).onDisk() instanceof CopyOnDisk.Complete;
     }
 
     Disk disk(String node) {

@@ -139,8 +139,8 @@ public final class VolumeSimulator implements Simulator {
                 claims.stream().filter(LocalClaim::isClosed).map(claim -> claim.volumeName() + " is closed");
         Stream<String> copies = journal.all(Resources.VOLUME_COPIES).stream()
                 .map(object -> new VolumeCopy(object.view()))
-                .filter(copy ->
-                        copy.isToBeDiscarded() || (copy.purpose() != VolumeCopy.Purpose.SNAPSHOT && !copy.follows()))
+                .filter(copy -> copy.isToBeDiscarded()
+                        || (copy.purpose() != VolumeCopy.Purpose.SNAPSHOT && !copy.hasInterval()))
                 .map(copy -> "the copy " + copy.name() + " is left");
         Stream<String> unprotected = claims.stream()
                 .filter(claim -> claim.policy().standby().isPresent())

@@ -242,13 +242,13 @@ public record VolumeCopy(JsonNode tree) {
     }
 
     /** Whether it is renewed at intervals: a standby copy or a backup. */
-    public boolean follows() {
+    public boolean hasInterval() {
         return interval().isPositive() && !isToBeDiscarded();
     }
 
     /** Whether the last attempt to renew a copy that follows its source has failed. */
     public boolean isFailing() {
-        return follows() && (!message().isEmpty() || phase() == Phase.LOST);
+        return hasInterval() && (!message().isEmpty() || phase() == Phase.LOST);
     }
 
     public boolean isLostSnapshot() {
