@@ -88,6 +88,34 @@ class UndoVolumesTest {
         server.cluster.edit(operation.key(), tree -> tree.set("status", yaml(status)));
     }
 
+    /** The confirmation is a digest of this text, and control nodes of different versions compare it. */
+    @Test
+    void theStepForDataKeepsItsText() throws Exception {
+        snapshot("wanted", 5, true);
+        JsonNode plan = undoClaim("");
+
+        assertThat(plan.fieldNames())
+                .toIterable()
+                .containsExactly(
+                        "after",
+                        "upTo",
+                        "exitCode",
+                        "steps",
+                        "results",
+                        "notes",
+                        "repeat",
+                        "reverse",
+                        "resumeSync",
+                        "snapshots",
+                        "pinned",
+                        "plan",
+                        "written");
+        assertThat(plan.path("steps").toString()).isEqualTo("""
+                [{"resource":"volumes","namespace":"default","name":"data","action":"revert","snapshot":"wanted",\
+                "users":[],"fields":[],"warnings":["stops its pods, and replaces its data with the snapshot wanted of \
+                %s; a new snapshot keeps the present data"],"result":"planned"}]""".formatted(ago(5)));
+    }
+
     @Test
     void plansTheLastReadySnapshotBeforeTheMomentAndPinsThatMoment() throws Exception {
         snapshot("older", 6, true);
