@@ -2,14 +2,12 @@ package dev.troupe.history.policy;
 
 import static dev.troupe.history.query.LineResponse.line;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.admission.trial.PastWrite;
 import dev.troupe.admission.trial.PolicyTrial;
 import dev.troupe.admission.trial.TrialFinding;
 import dev.troupe.admission.trial.TrialFinding.Verdict;
 import dev.troupe.admission.trial.TrialStopped;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -21,9 +19,11 @@ import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
+import dev.troupe.protocol.history.TrialAnswer;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -96,26 +96,24 @@ final class TrialRun {
             needed.add(Resources.NAMESPACES);
             parts.history().state(after, needed, object -> keep(object, true));
         }
-        ObjectNode head = Json.object().put("after", after).put("upTo", upTo);
-        trial.notes().forEach(head.putArray("notes")::add);
+        List<String> notes = new ArrayList<>(trial.notes());
         if (asked < after) {
-            head.withArray("notes")
-                    .add("the history begins at " + parts.history().begins() + "; earlier writes have been compacted");
+            notes.add("the history begins at " + parts.history().begins() + "; earlier writes have been compacted");
         }
-        parts.history().space().missing(after, upTo, resources::contains).forEach(head.withArray("notes")::add);
-        line(out, head);
+        notes.addAll(parts.history().space().missing(after, upTo, resources::contains));
+        line(out, new TrialAnswer.Head(after, upTo, notes));
         reached = after;
-        ObjectNode end = Json.object();
+        String stopped = null;
         try {
             parts.history().story(new RevisionRange(after, upTo, null), entry -> {
                 if (entry.revision() > after && entry.revision() <= upTo) {
                     take(entry);
                 }
             });
-        } catch (TrialStopped stopped) {
-            end.put("stopped", Failures.text(stopped)).put("reached", reached);
+        } catch (TrialStopped early) {
+            stopped = Failures.text(early);
         }
-        line(out, summary(end));
+        line(out, summary(stopped));
     }
 
     private long before(PointInTime moment) {
@@ -174,39 +172,44 @@ final class TrialRun {
                 }
             } else if (finding.verdict() != Verdict.ALLOWED
                     && findings.merge(finding.verdict(), 1L, Long::sum) <= MAX_LISTED) {
-                line(out, json(write, finding));
+                line(out, describe(write, finding));
             }
         }
     }
 
-    private static ObjectNode json(PastWrite write, TrialFinding finding) {
+    private static TrialAnswer.Finding describe(PastWrite write, TrialFinding finding) {
         JournalEntry entry = write.entry();
-        return Json.object()
-                .put("verdict", finding.verdict().text())
-                .put("revision", entry.revision())
-                .put("at", entry.event().at().toString())
-                .put("user", entry.event().by().user())
-                .put("origin", Origin.of(entry).text())
-                .put("operation", write.operation().name())
-                .put("resource", entry.key().resource())
-                .put("subresource", write.subresource())
-                .put("namespace", entry.key().namespace())
-                .put("name", entry.key().name())
-                .put("policy", finding.policy())
-                .put("binding", finding.binding())
-                .put("message", finding.message());
+        return new TrialAnswer.Finding(
+                finding.verdict().text(),
+                entry.revision(),
+                entry.event().at().toString(),
+                entry.event().by().user(),
+                Origin.of(entry).text(),
+                write.operation().name(),
+                entry.key().resource(),
+                write.subresource(),
+                entry.key().namespace(),
+                entry.key().name(),
+                finding.policy(),
+                finding.binding(),
+                finding.message());
     }
 
-    private ObjectNode summary(ObjectNode end) {
-        ObjectNode counts = end.putObject("writes");
-        for (Verdict verdict : Verdict.values()) {
-            counts.put(verdict.text(), writes.getOrDefault(verdict, 0L));
-        }
-        untriedBecause.forEach(end.putArray("untriedBecause")::add);
-        return end.put(
-                "unlisted",
-                findings.values().stream()
-                        .mapToLong(count -> Math.max(0, count - MAX_LISTED))
-                        .sum());
+    private TrialAnswer.Summary summary(@Nullable String stopped) {
+        TrialAnswer.Writes counts = new TrialAnswer.Writes(
+                count(Verdict.ALLOWED),
+                count(Verdict.UNTRIED),
+                count(Verdict.AUDITED),
+                count(Verdict.WARNED),
+                count(Verdict.REFUSED));
+        long unlisted = findings.values().stream()
+                .mapToLong(count -> Math.max(0, count - MAX_LISTED))
+                .sum();
+        return new TrialAnswer.Summary(
+                stopped, stopped == null ? null : reached, counts, List.copyOf(untriedBecause), unlisted);
+    }
+
+    private long count(Verdict verdict) {
+        return writes.getOrDefault(verdict, 0L);
     }
 }
