@@ -2,9 +2,7 @@ package dev.troupe.history.query;
 
 import static dev.troupe.history.query.LineResponse.line;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
@@ -13,6 +11,7 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeptItem;
 import dev.troupe.protocol.history.KeptSecret;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -40,20 +39,19 @@ public final class KeptRoute implements HistoryRoute {
         parts.lines(requestContext, out -> {
             // Another control node may have acknowledged a deletion just now.
             parts.feed().catchUp().toCompletableFuture().join();
-            List<ObjectNode> kept = new ArrayList<>(secrets(namespace, caller));
+            List<Record> kept = new ArrayList<>(secrets(namespace, caller));
             kept.addAll(volumes(namespace, caller));
             KeepTimes times = parts.history().kept().times();
             line(
                     out,
-                    Json.object()
-                            .put("secretsSeconds", times.secrets().toSeconds())
-                            .put("volumesSeconds", times.volumes().toSeconds()));
+                    new KeptItem.Times(
+                            times.secrets().toSeconds(), times.volumes().toSeconds()));
             kept.forEach(one -> line(out, one));
         });
     }
 
     /** For a Secret that the caller has deleted, {@code get} is enough: they know its name. */
-    private List<ObjectNode> secrets(String namespace, UserInfo caller) {
+    private List<KeptItem.Secret> secrets(String namespace, UserInfo caller) {
         List<KeptSecret> all = parts.history().kept().secrets(namespace);
         if (all.isEmpty()) {
             return List.of();
@@ -63,27 +61,30 @@ public final class KeptRoute implements HistoryRoute {
         VisiblePast named = parts.visibleTo(caller);
         Set<String> prepared = new HashSet<>();
         boolean administrator = authorizer.isAdministrator(caller);
-        List<ObjectNode> lines = new ArrayList<>();
+        List<KeptItem.Secret> lines = new ArrayList<>();
         for (KeptSecret secret : all) {
             boolean isOwn = secret.deletedBy().equals(caller.user());
             if (isOwn && prepared.add(secret.key().namespace())) {
                 named.naming(secret.key());
             }
             if ((isOwn ? named : listed).shows(secret.key(), secret.revision())) {
-                lines.add(
-                        object("Secret", secret.key().namespace(), secret.key().name(), secret.uid())
-                                .put("revision", secret.revision())
-                                .put("deletedAt", Timestamps.format(secret.deletedAt()))
-                                .put("deletedBy", secret.deletedBy())
-                                .put("until", Timestamps.format(secret.until()))
-                                .put("readable", listed.showsLastVersion(secret))
-                                .put("readableFrom", administrator ? 0 : secret.lastVersion()));
+                lines.add(new KeptItem.Secret(
+                        KeptItem.SECRET,
+                        secret.key().namespace(),
+                        secret.key().name(),
+                        secret.uid(),
+                        secret.revision(),
+                        Timestamps.format(secret.deletedAt()),
+                        secret.deletedBy(),
+                        Timestamps.format(secret.until()),
+                        listed.showsLastVersion(secret),
+                        administrator ? 0 : secret.lastVersion()));
             }
         }
         return lines;
     }
 
-    private List<ObjectNode> volumes(String namespace, UserInfo caller) {
+    private List<KeptItem.Claim> volumes(String namespace, UserInfo caller) {
         return parts.feed().list(FeedFilter.of(Resources.PERSISTENT_VOLUMES)).objects().stream()
                 .flatMap(volume -> KeptVolume.of(Volume.of(volume)).stream())
                 .filter(kept -> namespace.isEmpty() || kept.claim().namespace().equals(namespace))
@@ -107,37 +108,27 @@ public final class KeptRoute implements HistoryRoute {
                 .isPresent();
     }
 
-    private ObjectNode describe(KeptVolume kept, UserInfo caller) {
+    private KeptItem.Claim describe(KeptVolume kept, UserInfo caller) {
         Volume volume = kept.volume();
         Optional<StoredObject> node = parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
                 .filter(one -> volume.isUsableOn(one.key().name(), one.header().labels()))
                 .findFirst();
         boolean mayAssign = authorizer.isAdministrator(caller)
                 || authorizer.rolesAllow(caller, "patch", Resources.PERSISTENT_VOLUMES, "", volume.name());
-        return object(
-                        "PersistentVolumeClaim",
-                        kept.claim().namespace(),
-                        kept.claim().name(),
-                        kept.claim().uid())
-                .put("volume", volume.name())
-                .put("volumeRevision", volume.object().revision())
-                .put("node", node.map(one -> one.key().name()).orElse(""))
-                .put(
-                        "nodeReady",
-                        node.filter(one -> Conditions.isTrue(one.tree(), "Ready"))
-                                .isPresent())
-                .put("capacity", volume.capacity().toString())
-                .put("deletedAt", Timestamps.format(kept.since()))
-                .put("until", Timestamps.format(kept.until()))
-                .put("sameNamespace", isInSameNamespace(kept))
-                .put("mayAssign", mayAssign);
-    }
-
-    private static ObjectNode object(String kind, String namespace, String name, String uid) {
-        return Json.object()
-                .put("kind", kind)
-                .put("namespace", namespace)
-                .put("name", name)
-                .put("uid", uid);
+        boolean nodeReady = node.isPresent() && Conditions.isTrue(node.get().tree(), "Ready");
+        return new KeptItem.Claim(
+                KeptItem.CLAIM,
+                kept.claim().namespace(),
+                kept.claim().name(),
+                kept.claim().uid(),
+                volume.name(),
+                volume.object().revision(),
+                node.map(one -> one.key().name()).orElse(""),
+                nodeReady,
+                volume.capacity().toString(),
+                Timestamps.format(kept.since()),
+                Timestamps.format(kept.until()),
+                isInSameNamespace(kept),
+                mayAssign);
     }
 }

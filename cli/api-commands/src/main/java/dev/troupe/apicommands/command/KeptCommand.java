@@ -1,12 +1,13 @@
 package dev.troupe.apicommands.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.history.KeptObjects;
+import dev.troupe.protocol.history.KeptItem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,15 +49,14 @@ public final class KeptCommand implements Callable<Integer> {
         try (KeptObjects kept = new KeptObjects(cluster.credentials())) {
             KeptObjects.Listing listing = kept.list(namespace);
             if (json) {
-                print(listing.times().deepCopy(), listing.items());
-            } else if (listing.items().isEmpty()) {
+                print(listing.head().deepCopy(), listing.lines());
+            } else if (listing.lines().isEmpty()) {
                 System.err.printf(
                         "Nothing is kept. troupe.keep-deleted.secrets is %d s, troupe.keep-deleted.volumes %d s.%n",
-                        listing.times().path("secretsSeconds").asLong(),
-                        listing.times().path("volumesSeconds").asLong());
+                        listing.times().secretsSeconds(), listing.times().volumesSeconds());
             } else {
                 System.out.printf(FORMAT, "NAMESPACE", "NAME", "DELETED", "KEPT UNTIL", "DETAILS");
-                listing.items().forEach(KeptCommand::printRow);
+                listing.lines().forEach(line -> System.out.print(row(line.item())));
             }
         }
         return 0;
@@ -69,39 +69,34 @@ public final class KeptCommand implements Callable<Integer> {
         return output.equals("json");
     }
 
-    private static void print(ObjectNode document, List<JsonNode> items) {
-        document.putArray("items").addAll(items);
+    private static void print(ObjectNode document, List<KeptObjects.Line> lines) {
+        document.putArray("items")
+                .addAll(lines.stream().map(KeptObjects.Line::json).toList());
         System.out.println(document.toPrettyString());
     }
 
-    private static boolean isSecret(JsonNode item) {
-        return Json.text(item, "kind").equals(KeptObjects.SECRET);
+    private static String name(KeptItem item) {
+        String kind = item instanceof KeptItem.Claim ? "pvc" : item.kind().toLowerCase(Locale.ROOT);
+        return kind + '/' + item.name();
     }
 
-    private static String name(JsonNode item) {
-        return (isSecret(item) ? "secret/" : "pvc/") + Json.text(item, "name");
+    static String row(KeptItem item) {
+        return FORMAT.formatted(item.namespace(), name(item), item.deletedAt(), item.until(), details(item));
     }
 
-    private static void printRow(JsonNode item) {
-        System.out.printf(
-                FORMAT,
-                Json.text(item, "namespace"),
-                name(item),
-                Json.text(item, "deletedAt"),
-                Json.text(item, "until"),
-                details(item));
+    private static String details(KeptItem item) {
+        return switch (item) {
+            case KeptItem.Secret secret -> secret.deletedBy().isEmpty() ? "" : "deleted by " + secret.deletedBy();
+            case KeptItem.Claim claim -> claim.capacity() + " on " + place(claim) + ", uid " + claim.uid();
+            case KeptItem.Unknown _ -> "this version of Troupe does not know the kind";
+        };
     }
 
-    private static String details(JsonNode item) {
-        if (isSecret(item)) {
-            String by = Json.text(item, "deletedBy");
-            return by.isEmpty() ? "" : "deleted by " + by;
+    private static String place(KeptItem.Claim claim) {
+        if (claim.node().isEmpty()) {
+            return "a deleted node";
         }
-        String node = Json.text(item, "node");
-        String place = node.isEmpty()
-                ? "a deleted node"
-                : node + (item.path("nodeReady").asBoolean() ? "" : " (not ready)");
-        return Json.text(item, "capacity") + " on " + place + ", uid " + Json.text(item, "uid");
+        return claim.nodeReady() ? claim.node() : claim.node() + " (not ready)";
     }
 
     /** {@code troupe kept erase}. */
@@ -130,7 +125,7 @@ public final class KeptCommand implements Callable<Integer> {
                 throw new IllegalArgumentException(
                         "name what to erase: secret/NAME or pvc/NAME with -n, or --all-secrets without both");
             }
-            List<JsonNode> erased = new ArrayList<>();
+            List<KeptObjects.Line> erased = new ArrayList<>();
             ClusterOptions selected = cluster.after(options.cluster);
             String namespace = selected.namespace(options.namespace);
             try (KeptObjects kept = new KeptObjects(selected.credentials())) {
@@ -138,14 +133,16 @@ public final class KeptCommand implements Callable<Integer> {
                 names.stream().distinct().forEach(name -> erased.addAll(KeptObjects.named(listing, namespace, name)));
                 if (allSecrets) {
                     kept.eraseAllSecrets();
-                    listing.items().stream().filter(KeptCommand::isSecret).forEach(erased::add);
+                    listing.lines().stream()
+                            .filter(line -> line.item() instanceof KeptItem.Secret)
+                            .forEach(erased::add);
                 }
-                for (JsonNode item : erased) {
+                for (KeptObjects.Line line : erased) {
                     if (!allSecrets) {
-                        kept.erase(item);
+                        kept.erase(line.item());
                     }
                     if (!json) {
-                        System.out.println(told(item));
+                        System.out.println(told(line.item()));
                     }
                 }
             }
@@ -157,9 +154,9 @@ public final class KeptCommand implements Callable<Integer> {
             return 0;
         }
 
-        private static String told(JsonNode item) {
-            String what = name(item) + " in " + Json.text(item, "namespace");
-            return isSecret(item)
+        private static String told(KeptItem item) {
+            String what = name(item) + " in " + item.namespace();
+            return item instanceof KeptItem.Secret
                     ? what + ": each control node erases it now, or when it is back"
                     : what + ": its node deletes the content within 30 s, or when it is back";
         }

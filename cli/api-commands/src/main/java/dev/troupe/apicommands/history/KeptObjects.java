@@ -7,6 +7,8 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.KeptItem;
 import dev.troupe.protocol.history.SecretErasure;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,9 +18,6 @@ import java.util.Map;
 
 /** The deleted Secrets and claims whose content a cluster keeps. */
 public final class KeptObjects implements AutoCloseable {
-    public static final String SECRET = "Secret";
-    public static final String CLAIM = "PersistentVolumeClaim";
-
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String JSON = "application/json";
     private static final int CONFLICT = 409;
@@ -26,8 +25,15 @@ public final class KeptObjects implements AutoCloseable {
     private final HistoryClient history;
     private final RestClient api;
 
-    /** The lines of {@code /troupe/kept}: the first has the settings. */
-    public record Listing(JsonNode times, List<JsonNode> items) {}
+    /** The lines of {@code /troupe/kept}. The first one, {@code head}, has the settings. */
+    public record Listing(JsonNode head, List<Line> lines) {
+        public KeptItem.Times times() {
+            return HistoryJson.read(head, KeptItem.Times.class);
+        }
+    }
+
+    /** An item, and the JSON from which it was read. That also has the fields that this version does not know. */
+    public record Line(KeptItem item, JsonNode json) {}
 
     public KeptObjects(Credentials credentials) {
         this.history = new HistoryClient(credentials);
@@ -41,7 +47,11 @@ public final class KeptObjects implements AutoCloseable {
         if (lines.isEmpty()) {
             throw new IOException("the cluster's answer about kept objects is empty");
         }
-        return new Listing(lines.getFirst(), lines.subList(1, lines.size()));
+        List<Line> items = lines.stream()
+                .skip(1)
+                .map(json -> new Line(KeptItem.read(json), json))
+                .toList();
+        return new Listing(lines.getFirst(), items);
     }
 
     /**
@@ -49,17 +59,17 @@ public final class KeptObjects implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there is none
      */
-    public static List<JsonNode> named(Listing listing, String namespace, String argument) {
+    public static List<Line> named(Listing listing, String namespace, String argument) {
         int slash = argument.indexOf('/');
         String kind = switch (slash < 0 ? "" : argument.substring(0, slash)) {
-            case "secret", "secrets" -> SECRET;
-            case "pvc", "persistentvolumeclaim", "persistentvolumeclaims" -> CLAIM;
+            case "secret", "secrets" -> KeptItem.SECRET;
+            case "pvc", "persistentvolumeclaim", "persistentvolumeclaims" -> KeptItem.CLAIM;
             default -> throw new IllegalArgumentException(argument + " is neither secret/NAME nor pvc/NAME");
         };
-        List<JsonNode> found = listing.items().stream()
-                .filter(item -> Json.text(item, "kind").equals(kind)
-                        && Json.text(item, "namespace").equals(namespace)
-                        && Json.text(item, "name").equals(argument.substring(slash + 1)))
+        List<Line> found = listing.lines().stream()
+                .filter(line -> line.item().kind().equals(kind)
+                        && line.item().namespace().equals(namespace)
+                        && line.item().name().equals(argument.substring(slash + 1)))
                 .toList();
         if (found.isEmpty()) {
             throw new IllegalArgumentException(
@@ -68,16 +78,21 @@ public final class KeptObjects implements AutoCloseable {
         return found;
     }
 
-    /** Ends the time of an item. A volume that has changed since it was listed stays, because it may have a claim again. */
-    public void erase(JsonNode item) throws IOException {
-        if (Json.text(item, "kind").equals(SECRET)) {
-            requestErasure(SecretErasure.of(item.path("revision").asLong()));
-            return;
+    /** Ends the time of an item. */
+    public void erase(KeptItem item) throws IOException {
+        switch (item) {
+            case KeptItem.Secret secret -> requestErasure(SecretErasure.of(secret.revision()));
+            case KeptItem.Claim claim -> deleteVolume(claim);
+            case KeptItem.Unknown _ ->
+                throw new IllegalArgumentException("this version of Troupe cannot erase a kept " + item.kind());
         }
-        String volume = Json.text(item, "volume");
+    }
+
+    /** A volume that has changed since it was listed stays, because it may have a claim again. */
+    private void deleteVolume(KeptItem.Claim claim) throws IOException {
+        String volume = claim.volume();
         ObjectNode options = Json.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
-        options.putObject("preconditions")
-                .put("resourceVersion", item.path("volumeRevision").asText());
+        options.putObject("preconditions").put("resourceVersion", Long.toString(claim.volumeRevision()));
         RestResponse response = api.delete("/api/v1/persistentvolumes/" + volume)
                 .body(JSON, Json.write(options))
                 .send();
@@ -98,7 +113,7 @@ public final class KeptObjects implements AutoCloseable {
     private void requestErasure(ResourceKey key) throws IOException {
         String secrets = "/api/v1/namespaces/" + key.namespace() + "/secrets";
         String subject = "an erasure is ordered by a Secret in " + key.namespace();
-        ObjectNode request = Json.object().put("apiVersion", "v1").put("kind", SECRET);
+        ObjectNode request = Json.object().put("apiVersion", "v1").put("kind", KeptItem.SECRET);
         request.putObject("metadata").put("name", key.name());
         RestResponse created = api.post(secrets).body(JSON, Json.write(request)).send();
         if (created.status() != CONFLICT) {
