@@ -1,11 +1,14 @@
 package dev.troupe.history.undo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.history.UndoAnswer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +26,14 @@ final class UndoProgress {
         this.follows = follows;
     }
 
-    void send(String event, JsonNode content) {
+    /** @param content a text, a record or a tree */
+    void send(String event, Object content) {
         if (follows) {
-            flush(Json.object().set(event, content) + "\n");
+            sendLine(Map.of(event, content));
         }
     }
 
-    void beginWriting(JsonNode plan) {
+    void beginWriting(UndoAnswer plan) {
         writing = true;
         send("planned", plan);
     }
@@ -44,8 +48,12 @@ final class UndoProgress {
         }
     }
 
-    void end(JsonNode report) {
-        flush((follows ? Json.object().<JsonNode>set("report", report) : report) + "\n");
+    void end(UndoAnswer report) {
+        if (follows) {
+            send("report", report);
+        } else {
+            sendLine(report);
+        }
     }
 
     void fail(ApiException refusal) {
@@ -53,6 +61,14 @@ final class UndoProgress {
             throw refusal;
         }
         send("error", refusal.toStatus());
+    }
+
+    private void sendLine(Object content) {
+        try {
+            flush(Json.mapper().writeValueAsString(content) + "\n");
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void flush(String text) {

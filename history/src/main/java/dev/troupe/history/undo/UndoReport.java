@@ -1,19 +1,18 @@
 package dev.troupe.history.undo;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.history.FieldChange;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.undoplanner.plan.DeclaredDifferences;
 import dev.troupe.undoplanner.plan.Note;
-import dev.troupe.undoplanner.plan.Step;
 import dev.troupe.undoplanner.plan.UndoPlan;
 import dev.troupe.undoplanner.plan.UndoSelection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /**
- * A plan, and how far it has come, as JSON.
+ * A plan, and how far it has come.
  *
  * @param results of the steps that have run
  */
@@ -31,50 +30,65 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
         return whole ? 0 : INCOMPLETE;
     }
 
-    ObjectNode json() {
-        ObjectNode json = Json.object()
-                .put("after", selection.after())
-                .put("upTo", selection.upTo())
-                .put("exitCode", exitCode());
-        ArrayNode steps = json.putArray("steps");
-        for (Step step : plan.steps()) {
-            ObjectNode line = add(steps, step.key()).put("action", lower(step.action()));
-            step.users().forEach(line.putArray("users")::add);
-            line.set("fields", DeclaredDifferences.fields(step));
-            step.warnings().forEach(line.putArray("warnings")::add);
-            addResult(line, step.key(), results);
-        }
-        ArrayNode ended = json.putArray("results");
-        results.forEach((key, result) -> ended.add(json(key, result)));
-        ArrayNode notes = json.putArray("notes");
-        plan.notes()
-                .forEach(note ->
-                        add(notes, note.key()).put("type", lower(note.type())).put("message", note.message()));
-        return json;
+    List<UndoAnswer.PlanStep> steps() {
+        return plan.steps().stream()
+                .map(step -> step(
+                        step.key(),
+                        lower(step.action()),
+                        "",
+                        step.users(),
+                        DeclaredDifferences.fields(step),
+                        step.warnings()))
+                .toList();
     }
 
-    static void addResult(ObjectNode step, ResourceKey key, Map<ResourceKey, StepResult> results) {
+    /** A step for data looks like one for an object, so that a client of an earlier version also shows it and asks. */
+    UndoAnswer.PlanStep dataStep(ResourceKey key, String snapshot, List<String> warnings) {
+        return step(key, "revert", snapshot, List.of(), List.of(), warnings);
+    }
+
+    private UndoAnswer.PlanStep step(
+            ResourceKey key,
+            String action,
+            String snapshot,
+            List<String> users,
+            List<FieldChange> fields,
+            List<String> warnings) {
         StepResult result = results.get(key);
-        if (result == null) {
-            step.put("result", "planned");
-        } else {
-            step.setAll(json(key, result));
-        }
+        return new UndoAnswer.PlanStep(
+                key.resource(),
+                key.namespace(),
+                key.name(),
+                action,
+                snapshot,
+                users,
+                fields,
+                warnings,
+                result == null ? "planned" : word(result),
+                result == null ? null : result.message());
     }
 
-    static ObjectNode json(ResourceKey key, StepResult result) {
-        return add(Json.array(), key)
-                .put(
-                        "result",
-                        lower(result.type() == StepResult.Type.IMMUTABLE ? StepResult.Type.REFUSED : result.type()))
-                .put("message", result.message());
+    List<UndoAnswer.Result> ended() {
+        return results.entrySet().stream()
+                .map(entry -> result(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
-    static ObjectNode add(ArrayNode list, ResourceKey key) {
-        return list.addObject()
-                .put("resource", key.resource())
-                .put("namespace", key.namespace())
-                .put("name", key.name());
+    static UndoAnswer.Result result(ResourceKey key, StepResult result) {
+        return new UndoAnswer.Result(key.resource(), key.namespace(), key.name(), word(result), result.message());
+    }
+
+    List<UndoAnswer.PlanNote> notes() {
+        return plan.notes().stream().map(UndoReport::note).toList();
+    }
+
+    private static UndoAnswer.PlanNote note(Note note) {
+        ResourceKey key = note.key();
+        return new UndoAnswer.PlanNote(key.resource(), key.namespace(), key.name(), lower(note.type()), note.message());
+    }
+
+    private static String word(StepResult result) {
+        return lower(result.type() == StepResult.Type.IMMUTABLE ? StepResult.Type.REFUSED : result.type());
     }
 
     private static String lower(Enum<?> value) {

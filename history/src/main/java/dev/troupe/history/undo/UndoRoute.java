@@ -1,8 +1,6 @@
 package dev.troupe.history.undo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
@@ -15,6 +13,7 @@ import dev.troupe.httpserver.RequestBody;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.pki.client.RestRequest;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,14 +90,14 @@ public final class UndoRoute implements HistoryRoute {
                     request,
                     parts,
                     caller,
-                    line -> progress.send("progress", TextNode.valueOf(line)));
-            ObjectNode planned = session.json();
+                    line -> progress.send("progress", line));
+            UndoAnswer planned = session.answer();
             String digest = digest(planned);
             if (options.path("yes").asBoolean() || digest.equals(Json.text(options, "confirmed"))) {
                 progress.beginWriting(planned);
-                progress.end(write(session, caller, progress).put("written", true));
+                progress.end(write(session, caller, progress));
             } else {
-                progress.end(planned.put("plan", digest).put("written", false));
+                progress.end(planned.toConfirm(digest));
             }
         } catch (IOException | IllegalStateException e) {
             progress.fail(ApiException.unavailable(Failures.text(e), 0));
@@ -111,21 +110,19 @@ public final class UndoRoute implements HistoryRoute {
         }
     }
 
-    private static ObjectNode write(UndoSession session, UserInfo caller, UndoProgress progress) {
+    private static UndoAnswer write(UndoSession session, UserInfo caller, UndoProgress progress) {
         try {
             session.write(result -> progress.send("result", result));
-            return session.json();
+            return session.answer().carriedOut(null);
         } catch (IOException | RuntimeException e) {
             LOG.warn("an undo by {} was interrupted; {} finishes it", caller.user(), session.repeatCommand(), e);
-            return session.json().put("interrupted", Failures.text(e));
+            return session.answer().carriedOut(Failures.text(e));
         }
     }
 
-    private static String digest(ObjectNode planned) {
-        byte[] shown = Json.write(Json.array()
-                .add(planned.path("after"))
-                .add(planned.path("steps"))
-                .add(planned.path("notes")));
+    private static String digest(UndoAnswer planned) {
+        byte[] shown = Json.write(
+                Json.array().add(planned.after()).addPOJO(planned.steps()).addPOJO(planned.notes()));
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(shown));
         } catch (NoSuchAlgorithmException e) {

@@ -1,6 +1,5 @@
 package dev.troupe.history.undo;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.GoDuration;
 import dev.troupe.api.Json;
@@ -9,6 +8,7 @@ import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.undoplanner.plan.Action;
@@ -135,10 +135,10 @@ final class UndoSession {
      * @param written receives the result of each step
      * @throws IOException if the cluster stops answering; the results tell how far it has come
      */
-    void write(Consumer<JsonNode> written) throws IOException {
+    void write(Consumer<UndoAnswer.Result> written) throws IOException {
         sync.pause(api);
         new UndoRun(api, volumes, request.timeout(), report.plan(), history, results)
-                .run((key, result) -> written.accept(UndoReport.json(key, result)));
+                .run((key, result) -> written.accept(UndoReport.result(key, result)));
         if (report.exitCode() != 1) {
             markFinished();
         }
@@ -152,7 +152,7 @@ final class UndoSession {
         data.write(
                 (key, result) -> {
                     results.put(key, result);
-                    written.accept(UndoReport.json(key, result));
+                    written.accept(UndoReport.result(key, result));
                 },
                 progress);
         List<String> commands = new ArrayList<>();
@@ -226,13 +226,29 @@ final class UndoSession {
         return PLAIN_WORD.matcher(word).matches() ? word : '\'' + word.replace("'", "'\\''") + '\'';
     }
 
-    ObjectNode json() {
-        ObjectNode json = report.json().put("repeat", repeatCommand()).put("reverse", reverse);
-        json.put("resumeSync", sync.resumeCommand());
-        data.addTo(json, results);
+    /** Returns the plan with the results so far. */
+    UndoAnswer answer() {
+        List<UndoAnswer.PlanStep> steps = new ArrayList<>(report.steps());
+        steps.addAll(data.steps(report));
         ObjectNode pinned = request.pinned(history);
-        json.set("pinned", request.to() == null ? pinned : pinned.put("to", pinnedMoment()));
-        api.missing().forEach(note -> json.withArray("missing").add(note));
-        return json;
+        if (request.to() != null) {
+            pinned.put("to", pinnedMoment());
+        }
+        return new UndoAnswer(
+                report.selection().after(),
+                report.selection().upTo(),
+                report.exitCode(),
+                steps,
+                report.ended(),
+                report.notes(),
+                repeatCommand(),
+                reverse,
+                sync.resumeCommand(),
+                data.ages(),
+                pinned,
+                List.copyOf(api.missing()),
+                /* interrupted= */ null,
+                /* plan= */ "",
+                /* written= */ null);
     }
 }

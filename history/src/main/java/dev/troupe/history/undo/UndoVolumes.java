@@ -1,15 +1,14 @@
 package dev.troupe.history.undo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.apiserver.table.Age;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
@@ -369,17 +368,13 @@ final class UndoVolumes {
         return moments;
     }
 
-    /** Adds steps like those for objects, so that a client of an earlier version also shows them and asks. */
-    void addTo(ObjectNode report, Map<ResourceKey, StepResult> results) {
-        ages.forEach(line -> report.withArray("snapshots").add(line));
-        for (DataStep step : steps) {
-            ObjectNode line = UndoReport.add(report.withArray("steps"), step.key)
-                    .put("action", "revert")
-                    .put("snapshot", step.snapshot);
-            line.set("users", Json.array());
-            line.set("fields", Json.array());
-            step.warnings.forEach(line.putArray("warnings")::add);
-            UndoReport.addResult(line, step.key, results);
-        }
+    List<String> ages() {
+        return List.copyOf(ages);
+    }
+
+    List<UndoAnswer.PlanStep> steps(UndoReport report) {
+        return steps.stream()
+                .map(step -> report.dataStep(step.key, step.snapshot, step.warnings))
+                .toList();
     }
 }

@@ -114,7 +114,12 @@ final class VolumeRevert {
 
     /** Waits until it has chosen its volumes, and returns whether it has. */
     boolean awaitStart(Duration timeout) throws IOException {
-        return hasSucceeded() || UndoApi.waitUntil(timeout, () -> phase(read()) != Phase.PENDING);
+        return hasSucceeded() || UndoApi.waitUntil(timeout, () -> hasStarted(phase(read())));
+    }
+
+    /** A phase of a later version may come before the choice of volumes, and a second operation must not take the same ones. */
+    private static boolean hasStarted(Phase phase) {
+        return phase != Phase.PENDING && phase != Phase.UNKNOWN;
     }
 
     boolean hasSucceeded() {
@@ -189,12 +194,12 @@ final class VolumeRevert {
     }
 
     private String state() {
-        String phase = Words.of(phase(operation));
+        String phase = status("phase").isEmpty() ? Words.of(Phase.PENDING) : status("phase");
         return status("message").isEmpty() ? phase : phase + ": " + status("message");
     }
 
     private static Phase phase(JsonNode operation) {
-        return Words.read(Phase.class, operation.at("/status/phase").asText()).orElse(Phase.PENDING);
+        return Words.read(operation.at("/status/phase").asText(), Phase.PENDING, Phase.UNKNOWN);
     }
 
     private String status(String field) {

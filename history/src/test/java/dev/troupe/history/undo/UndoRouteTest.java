@@ -9,6 +9,8 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -187,7 +189,7 @@ class UndoRouteTest {
         OutputStream gone = OutputStream.nullOutputStream();
         gone.close();
         UndoProgress ofPage = new UndoProgress(gone, false);
-        ofPage.beginWriting(Json.object());
+        ofPage.beginWriting(HistoryJson.read(Json.object(), UndoAnswer.class));
         ofPage.requireClient();
 
         assertThatThrownBy(new UndoProgress(gone, true)::requireClient).isInstanceOf(IOException.class);

@@ -195,6 +195,19 @@ class UndoVolumesTest {
     }
 
     @Test
+    void namesAnUnknownPhaseAndStartsNoSecondOperation() throws Exception {
+        snapshot("wanted", 5, true);
+        undoClaim("'yes': true");
+        report(operations().getFirst(), "{phase: Verifying}");
+
+        assertThat(undoClaim("'yes': true, resume: '10'")
+                        .at("/results/0/message")
+                        .asText())
+                .endsWith("stays active (Verifying)");
+        assertThat(operations()).hasSize(1);
+    }
+
+    @Test
     void saysThatThereIsNoSnapshotAndTakesNoneOfAnEarlierClaim() throws Exception {
         assertThat(undoClaim("").at("/notes/0/message").asText()).endsWith("no ready snapshot from before that moment");
         snapshot("former", 11, true);

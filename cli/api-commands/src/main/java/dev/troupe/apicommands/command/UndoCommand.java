@@ -1,18 +1,18 @@
 package dev.troupe.apicommands.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.history.HistoryClient;
-import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.apicommands.history.UndoCall;
 import dev.troupe.apicommands.history.UndoText;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,8 +110,8 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(names = "-o", paramLabel = "FORMAT", defaultValue = "", description = "json: the plan and its results.")
     private String format = "";
 
-    /** The last answer of the server. */
-    private ObjectNode report = Json.object();
+    /** The last answer of the server, as {@code -o json} prints it. */
+    private ObjectNode lastJson = Json.object();
 
     @Override
     public Integer call() throws IOException {
@@ -120,21 +120,26 @@ public final class UndoCommand implements Callable<Integer> {
         }
         ObjectNode options = options();
         try (HistoryClient client = new HistoryClient(cluster.credentials())) {
-            report = new UndoCall(UndoCommand::progress, this::showAndAnnounce)
-                    .send(client, options.put("yes", yes && !dryRun));
-            while (!report.path("written").asBoolean()) {
+            UndoAnswer report = send(client, options.put("yes", yes && !dryRun), this::showAndAnnounce);
+            while (!report.wasWritten()) {
                 show(report);
                 if (dryRun) {
-                    return report.path("exitCode").asInt();
+                    return report.exitCode();
                 }
-                write(client, options);
+                report = write(client, options, report);
             }
-            return conclude();
+            return conclude(report);
         } finally {
-            if (format.equals("json") && !report.isEmpty()) {
-                System.out.println(report.remove(List.of("plan", "pinned", "written", "results", "exitCode")));
+            if (format.equals("json") && !lastJson.isEmpty()) {
+                System.out.println(lastJson.remove(List.of("plan", "pinned", "written", "results", "exitCode")));
             }
         }
+    }
+
+    private UndoAnswer send(HistoryClient client, ObjectNode options, Consumer<UndoAnswer> writing) throws IOException {
+        UndoCall.Reply reply = new UndoCall(UndoCommand::progress, writing).send(client, options);
+        lastJson = reply.json();
+        return reply.answer();
     }
 
     private ObjectNode options() throws IOException {
@@ -171,54 +176,56 @@ public final class UndoCommand implements Callable<Integer> {
     }
 
     /** Also sends a plan without steps: an earlier run may have been interrupted just before its end. */
-    private void write(HistoryClient client, ObjectNode options) throws IOException {
-        if (!report.path("steps").isEmpty()) {
+    private UndoAnswer write(HistoryClient client, ObjectNode options, UndoAnswer shown) throws IOException {
+        if (!shown.steps().isEmpty()) {
             Confirmation.require("Undo this?");
         }
-        announce(report);
-        options.put("confirmed", Json.text(report, "plan")).setAll(Json.child(report, "pinned"));
-        report = new UndoCall(UndoCommand::progress, _ -> {}).send(client, options);
-        if (!report.path("written").asBoolean()) {
-            progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
-            report = new UndoCall(UndoCommand::progress, _ -> {})
-                    .send(client, options.remove(List.of("confirmed", "head")));
+        announce(shown);
+        options.put("confirmed", shown.plan());
+        if (shown.pinned() != null) {
+            options.setAll(shown.pinned());
         }
+        UndoAnswer report = send(client, options, _ -> {});
+        if (report.wasWritten()) {
+            return report;
+        }
+        progress("Nothing was changed, because the plan is no longer the same. This is the new one:");
+        return send(client, options.remove(List.of("confirmed", "head")), _ -> {});
     }
 
-    private void showAndAnnounce(JsonNode plan) {
+    private void showAndAnnounce(UndoAnswer plan) {
         show(plan);
         announce(plan);
     }
 
-    private void show(JsonNode plan) {
-        HistoryQuery.sayWhatIsMissing(plan);
+    private void show(UndoAnswer plan) {
+        plan.missing().forEach(System.err::println);
         UndoText.plan(plan).forEach(this::print);
     }
 
-    private static void announce(JsonNode plan) {
-        if (!plan.path("steps").isEmpty()) {
-            progress("If this is interrupted, finish it with: " + Json.text(plan, "repeat"));
+    private static void announce(UndoAnswer plan) {
+        if (!plan.steps().isEmpty()) {
+            progress("If this is interrupted, finish it with: " + plan.repeat());
         }
     }
 
-    private int conclude() throws IOException {
-        String repeat = Json.text(report, "repeat");
-        if (!report.path("steps").isEmpty()) {
+    private int conclude(UndoAnswer report) throws IOException {
+        String repeat = report.repeat();
+        if (!report.steps().isEmpty()) {
             UndoText.results(report).forEach(this::print);
         }
-        if (!Json.text(report, "resumeSync").isEmpty()) {
-            print("To resume the sync: " + Json.text(report, "resumeSync"));
+        if (!report.resumeSync().isEmpty()) {
+            print("To resume the sync: " + report.resumeSync());
         }
-        if (report.has("interrupted")) {
-            throw new IOException(
-                    "the undo was interrupted: " + Json.text(report, "interrupted") + "; finish it with: " + repeat);
+        if (report.interrupted() != null) {
+            throw new IOException("the undo was interrupted: " + report.interrupted() + "; finish it with: " + repeat);
         }
-        int exitCode = report.path("exitCode").asInt();
+        int exitCode = report.exitCode();
         if (exitCode == 1) {
             progress("troupe: the undo is not finished; when the refusals are resolved, run: " + repeat);
         }
-        if (!Json.text(report, "reverse").isEmpty()) {
-            print("To undo this: " + Json.text(report, "reverse"));
+        if (!report.reverse().isEmpty()) {
+            print("To undo this: " + report.reverse());
         }
         return exitCode;
     }

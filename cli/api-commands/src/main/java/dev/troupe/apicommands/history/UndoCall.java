@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.UndoAnswer;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,14 +15,21 @@ import org.jspecify.annotations.Nullable;
 /** One request to {@code /troupe/undo}, which follows the server's progress. */
 public final class UndoCall {
     private final Consumer<String> progress;
-    private final Consumer<JsonNode> writing;
+    private final Consumer<UndoAnswer> writing;
     private final Map<String, ObjectNode> results = new LinkedHashMap<>();
     private @Nullable ObjectNode planned;
     private @Nullable ObjectNode report;
     private String failure = "the response is incomplete";
 
+    /** An answer, and the JSON from which it was read. That also has the fields that this version does not know. */
+    public record Reply(UndoAnswer answer, ObjectNode json) {
+        static Reply of(ObjectNode json) {
+            return new Reply(HistoryJson.read(json, UndoAnswer.class), json);
+        }
+    }
+
     /** @param writing receives the plan when the server begins to write it */
-    public UndoCall(Consumer<String> progress, Consumer<JsonNode> writing) {
+    public UndoCall(Consumer<String> progress, Consumer<UndoAnswer> writing) {
         this.progress = progress;
         this.writing = writing;
     }
@@ -30,7 +39,7 @@ public final class UndoCall {
      *
      * @throws IOException if no plan has arrived
      */
-    public ObjectNode send(HistoryClient client, JsonNode options) throws IOException {
+    public Reply send(HistoryClient client, JsonNode options) throws IOException {
         try {
             client.post("undo", Map.of("follow", "true"), options, this::receive);
         } catch (IOException e) {
@@ -45,7 +54,7 @@ public final class UndoCall {
             failure = "this server cannot undo the data of volumes: it runs an earlier Troupe";
         }
         if (report != null) {
-            return report;
+            return Reply.of(report);
         }
         if (planned == null) {
             throw new IOException(failure);
@@ -54,7 +63,7 @@ public final class UndoCall {
             ((ObjectNode) step).setAll(results.getOrDefault(ChangeLine.object(step), Json.object()));
         }
         planned.putArray("results").addAll(results.values());
-        return planned.put("written", true).put("interrupted", failure);
+        return Reply.of(planned.put("written", true).put("interrupted", failure));
     }
 
     private void receive(JsonNode line) {
@@ -62,7 +71,7 @@ public final class UndoCall {
             progress.accept(Json.text(line, "progress"));
         } else if (line.get("planned") instanceof ObjectNode plan) {
             planned = plan;
-            writing.accept(plan);
+            writing.accept(HistoryJson.read(plan, UndoAnswer.class));
         } else if (line.get("result") instanceof ObjectNode result) {
             results.put(ChangeLine.object(result), result);
         } else if (line.get("report") instanceof ObjectNode last) {

@@ -1,15 +1,10 @@
 package dev.troupe.apicommands.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
-import dev.troupe.protocol.history.FieldChange;
-import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.UndoAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints the report of an undo. */
 public final class UndoText {
@@ -32,57 +27,64 @@ public final class UndoText {
     private UndoText() {}
 
     /** The plan, in the form of {@code troupe diff}. */
-    public static List<String> plan(JsonNode report) {
-        List<String> lines = new ArrayList<>(Json.texts(report.path("snapshots")));
-        JsonNode steps = report.path("steps");
-        for (JsonNode step : steps) {
-            String action = Json.text(step, "action");
-            String about = action.equals("revert")
-                    ? "replaces data"
-                    : "undoes " + String.join(", ", Json.texts(step.path("users")));
-            lines.add(SIGNS.getOrDefault(action, action + ' ') + ChangeLine.object(step) + "  (" + about + ')');
-            if (!step.path("fields").isEmpty()) {
-                for (JsonNode field : step.path("fields")) {
-                    lines.add(INDENT
-                            + TerminalText.line(DifferenceText.field(HistoryJson.read(field, FieldChange.class))));
-                }
-            } else if (action.equals("update")) {
-                lines.add(INDENT + "only the record of who has applied its fields");
-            }
-            step.path("warnings").forEach(warning -> lines.add(INDENT + "! " + warning.asText()));
+    public static List<String> plan(UndoAnswer report) {
+        List<String> lines = new ArrayList<>(report.snapshots());
+        report.steps().forEach(step -> lines.addAll(step(step)));
+        for (UndoAnswer.PlanNote note : report.notes()) {
+            String object = ChangeLine.object(note.resource(), note.namespace(), note.name());
+            lines.add(labelled(note.type(), object, note.message()));
         }
-        report.path("notes").forEach(note -> lines.add(labelled(note, "type")));
-        String counts = ACTIONS.stream()
-                .filter(action -> count(steps, "action", action) > 0)
-                .map(action -> count(steps, "action", action) + " to " + action)
-                .collect(Collectors.joining(", "));
-        lines.add(
-                steps.isEmpty()
-                        ? "Nothing to " + (report.path("notes").isEmpty() ? "undo." : "write.")
-                        : "Plan: " + counts + '.');
+        if (report.steps().isEmpty()) {
+            lines.add(report.notes().isEmpty() ? "Nothing to undo." : "Nothing to write.");
+        } else {
+            lines.add("Plan: " + counts(report.steps()) + '.');
+        }
         return lines;
     }
 
+    private static List<String> step(UndoAnswer.PlanStep step) {
+        String action = step.action();
+        String object = ChangeLine.object(step.resource(), step.namespace(), step.name());
+        String about = action.equals("revert") ? "replaces data" : "undoes " + String.join(", ", step.users());
+        List<String> lines = new ArrayList<>();
+        lines.add(SIGNS.getOrDefault(action, action + ' ') + object + "  (" + about + ')');
+        step.fields().forEach(field -> lines.add(INDENT + TerminalText.line(DifferenceText.field(field))));
+        if (step.fields().isEmpty() && action.equals("update")) {
+            lines.add(INDENT + "only the record of who has applied its fields");
+        }
+        step.warnings().forEach(warning -> lines.add(INDENT + "! " + warning));
+        return lines;
+    }
+
+    private static String counts(List<UndoAnswer.PlanStep> steps) {
+        List<String> counts = new ArrayList<>();
+        for (String action : ACTIONS) {
+            long count =
+                    steps.stream().filter(step -> step.action().equals(action)).count();
+            if (count > 0) {
+                counts.add(count + " to " + action);
+            }
+        }
+        return String.join(", ", counts);
+    }
+
     /** The steps that have not simply worked, and a sum. */
-    public static List<String> results(JsonNode report) {
-        JsonNode results = report.path("results");
-        return Stream.concat(
-                        results.valueStream()
-                                .filter(result -> !Json.text(result, "message").isEmpty())
-                                .map(result -> labelled(result, "result")),
-                        Stream.of("Undone: " + count(results, "result", "done") + " of "
-                                + report.path("steps").size() + '.'))
-                .toList();
-    }
-
-    private static long count(JsonNode list, String field, String value) {
-        return list.valueStream()
-                .filter(each -> Json.text(each, field).equals(value))
+    public static List<String> results(UndoAnswer report) {
+        List<String> lines = new ArrayList<>();
+        for (UndoAnswer.Result result : report.results()) {
+            if (!result.message().isEmpty()) {
+                String object = ChangeLine.object(result.resource(), result.namespace(), result.name());
+                lines.add(labelled(result.result(), object, result.message()));
+            }
+        }
+        long done = report.results().stream()
+                .filter(result -> result.result().equals("done"))
                 .count();
+        lines.add("Undone: " + done + " of " + report.steps().size() + '.');
+        return lines;
     }
 
-    private static String labelled(JsonNode entry, String field) {
-        String type = Json.text(entry, field);
-        return LABELS.getOrDefault(type, type) + ": " + ChangeLine.object(entry) + ": " + Json.text(entry, "message");
+    private static String labelled(String type, String object, String message) {
+        return LABELS.getOrDefault(type, type) + ": " + object + ": " + message;
     }
 }

@@ -1,12 +1,13 @@
 package dev.troupe.undoplanner.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.JsonEquality;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.history.FieldChange;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,29 +18,23 @@ import java.util.stream.Stream;
 
 /** Compares declared states. */
 public final class DeclaredDifferences {
-    private static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
+    private static final String HIDDEN = "(hidden)";
 
     private DeclaredDifferences() {}
 
     /** The fields that a step changes, as in {@code /troupe/diff}. A Secret shows only which ones. */
-    public static ArrayNode fields(Step step) {
-        ArrayNode fields = Json.array();
+    public static List<FieldChange> fields(Step step) {
+        List<FieldChange> fields = new ArrayList<>();
         if (step.action() == Action.UPDATE || step.action() == Action.REPLACE) {
             collect("", "", step.base().declared(), step.wanted(), fields);
         }
         if (step.key().resource().equals(Resources.SECRETS)) {
-            for (JsonNode field : fields) {
-                if (!Json.text(field, "path").startsWith("metadata.labels")) {
-                    Stream.of("before", "after")
-                            .filter(field::has)
-                            .forEach(side -> ((ObjectNode) field).set(side, HIDDEN));
-                }
-            }
+            fields.replaceAll(field -> field.path().startsWith("metadata.labels") ? field : field.hidden(HIDDEN));
         }
         return fields;
     }
 
-    private static void collect(String path, String field, JsonNode before, JsonNode after, ArrayNode into) {
+    private static void collect(String path, String field, JsonNode before, JsonNode after, List<FieldChange> into) {
         if (JsonEquality.same(before, after) || field.equals(DeclaredState.LAST_APPLIED)) {
             return;
         }
@@ -62,20 +57,14 @@ public final class DeclaredDifferences {
                             .filter(gets::contains)
                             .toList()
                             .equals(gets.stream().filter(had::contains).toList())) {
-                into.addObject()
-                        .put("path", path + " (order)")
-                        .put("before", String.join(", ", had))
-                        .put("after", String.join(", ", gets));
+                into.add(new FieldChange(
+                        path + " (order)",
+                        TextNode.valueOf(String.join(", ", had)),
+                        TextNode.valueOf(String.join(", ", gets))));
             }
             return;
         }
-        ObjectNode change = into.addObject().put("path", path);
-        if (!before.isMissingNode()) {
-            change.set("before", before);
-        }
-        if (!after.isMissingNode()) {
-            change.set("after", after);
-        }
+        into.add(new FieldChange(path, before.isMissingNode() ? null : before, after.isMissingNode() ? null : after));
     }
 
     /** The merge patch between two declared states. It removes labels and annotations one by one, because the object has more. */
