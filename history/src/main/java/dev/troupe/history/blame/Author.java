@@ -1,5 +1,8 @@
 package dev.troupe.history.blame;
 
+import dev.troupe.protocol.history.BlameLine;
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.history.Origin;
@@ -22,10 +25,9 @@ record Author(long revision, Instant at, String user, boolean orEarlier) {
     }
 
     /** Names no user unless it is known that the user has set the line. */
-    ObjectNode json() {
-        ObjectNode json = Json.object().put("revision", revision).put("at", at.toString());
-        return orEarlier
-                ? json.put("orEarlier", true)
-                : json.put("user", user).put("origin", Origin.of(user).text());
+    BlameLine line(String path, String text, @Nullable JsonNode before, @Nullable JsonNode value) {
+        String shownUser = orEarlier ? null : user;
+        String origin = orEarlier ? null : Origin.of(user).text();
+        return new BlameLine(revision, at.toString(), orEarlier, shownUser, origin, path, text, before, value, "");
     }
 }

@@ -1,5 +1,9 @@
 package dev.troupe.history.blame;
 
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameAuthor;
+import dev.troupe.api.ResourceKey;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -7,6 +11,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.history.Origin;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,30 +85,29 @@ final class Blame {
         return newest;
     }
 
-    /** What is known about the object as a whole. */
-    ObjectNode head() {
-        ObjectNode head = Json.object()
-                .put("resource", newest.key().resource())
-                .put("namespace", newest.key().namespace())
-                .put("name", newest.key().name())
-                .put("uid", uid(newest))
-                .put("changes", rows);
-        if (isCreationFound()) {
-            head.set("created", Author.of(oldest).json());
-        } else {
-            head.set("searchEnded", Author.of(oldest).asEnd().json().put("reason", isAtLimit ? "limit" : "compacted"));
-        }
-        if (!newest.exists()) {
-            head.set("deleted", Author.of(newest).json());
-        }
-        if (earlierDeletion != null) {
-            head.set("earlierDeleted", Author.of(earlierDeletion).json());
-        }
-        return head;
+    /** What is known about the object as a whole. The parameters are those of {@link BlameHead}. */
+    BlameHead head(long revision, long compacted, String managed, List<String> missing) {
+        ResourceKey key = newest.key();
+        BlameAuthor created = isCreationFound() ? author(oldest) : null;
+        BlameAuthor searchEnded = isCreationFound() ? null : endOfSearch();
+        BlameAuthor deleted = newest.exists() ? null : author(newest);
+        BlameAuthor earlierDeleted = earlierDeletion == null ? null : author(earlierDeletion);
+        return new BlameHead(key.resource(), key.namespace(), key.name(), uid(newest), rows, created, searchEnded,
+                deleted, earlierDeleted, revision, compacted, managed, missing);
+    }
+
+    private static BlameAuthor author(JournalEntry entry) {
+        String user = entry.event().by().user();
+        return new BlameAuthor(entry.revision(), entry.event().at().toString(), false, user, Origin.of(user).text(), "");
+    }
+
+    private BlameAuthor endOfSearch() {
+        String reason = isAtLimit ? BlameAuthor.LIMIT : BlameAuthor.COMPACTED;
+        return new BlameAuthor(oldest.revision(), oldest.event().at().toString(), true, null, null, reason);
     }
 
     /** Ends the search, and gives the lines. */
-    void lines(Consumer<ObjectNode> each) {
+    void lines(Consumer<BlameLine> each) {
         object.setBy(isCreationFound() ? Author.of(oldest) : Author.of(oldest).asEnd());
         new BlameLines(isSecret(newest), each).write(object);
     }

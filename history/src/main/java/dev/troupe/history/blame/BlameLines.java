@@ -1,5 +1,7 @@
 package dev.troupe.history.blame;
 
+import dev.troupe.protocol.history.BlameLine;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -13,9 +15,9 @@ final class BlameLines {
     private static final String INDENT = "  ";
 
     private final boolean isSecret;
-    private final Consumer<ObjectNode> each;
+    private final Consumer<BlameLine> each;
 
-    BlameLines(boolean isSecret, Consumer<ObjectNode> each) {
+    BlameLines(boolean isSecret, Consumer<BlameLine> each) {
         this.isSecret = isSecret;
         this.each = each;
     }
@@ -60,26 +62,28 @@ final class BlameLines {
 
     private void value(Field field, String path, String start, String indent) {
         if (isHidden(path)) {
-            each.accept(line(field, path, start + HIDDEN.asText()).set("value", HIDDEN));
+            line(field, path, start + HIDDEN.asText(), HIDDEN);
         } else if (field.shape() == Field.Shape.VALUE) {
-            each.accept(line(field, path, start + YamlValues.of(field.value())).set("value", field.value()));
+            line(field, path, start + YamlValues.of(field.value()), field.value());
         } else {
             heading(field, path, start + (field.value().asText().endsWith("\n") ? "|" : "|-"));
             for (Field part : field.parts()) {
                 String place = path + '[' + part.name() + ']';
-                each.accept(line(part, place, indent + part.value().asText()).set("value", part.value()));
+                line(part, place, indent + part.value().asText(), part.value());
             }
         }
     }
 
     private void heading(Field field, String path, String text) {
-        each.accept(line(field, path, text));
+        line(field, path, text, null);
     }
 
-    private ObjectNode line(Field field, String path, String text) {
-        ObjectNode line = field.author().json().put("path", path).put("text", text);
+    private void line(Field field, String path, String text, @Nullable JsonNode value) {
         JsonNode before = field.before();
-        return before == null ? line : line.set("before", isHidden(path) ? HIDDEN : before);
+        if (before != null && isHidden(path)) {
+            before = HIDDEN;
+        }
+        each.accept(field.author().line(path, text, before, value));
     }
 
     private boolean isHidden(String path) {

@@ -85,15 +85,13 @@ public final class BlameRoute implements HistoryRoute {
                 .findFirst()
                 .orElseThrow(() -> parts.withMissing(
                         notFound(named, query.has("at") ? " up to revision " + revision : ""), named, revision));
-        ObjectNode head = blame.head().put("revision", revision).put("compacted", extent.compacted());
         GitOpsPast gitOps = new GitOpsPast(parts, caller);
-        gitOps.describe(blame.newest().object(), query.has("at") ? revision : Long.MAX_VALUE, head);
-        line(out, parts.withMissing(head, 0, revision, List.of(named.resource())));
+        String managed = gitOps.describe(blame.newest().object(), query.has("at") ? revision : Long.MAX_VALUE);
+        List<String> missing = parts.history().space().missing(0, revision, named.resource()::equals);
+        line(out, blame.head(revision, extent.compacted(), managed, missing));
         blame.lines(each -> {
-            String source = head.has("managed") && each.has("user")
-                    ? gitOps.source(each.path("revision").asLong())
-                    : "";
-            line(out, source.isEmpty() ? each : each.put("source", source));
+            boolean mayHaveSource = !managed.isEmpty() && !each.orEarlier();
+            line(out, mayHaveSource ? each.withSource(gitOps.source(each.revision())) : each);
         });
     }
 

@@ -55,15 +55,17 @@ public final class GitOpsPast {
         return visible.shows(key, revision);
     }
 
-    /** Gives an answer the field {@code managed}, if a tool manages its object. */
-    public void describe(StoredObject object, long revision, ObjectNode answer) {
-        at(revision).of(object).ifPresent(manager -> {
-            String text = (manager.confirmed() ? "Managed by " : "Marked as managed by ")
-                    + manager.title()
-                    + (manager.revision().isEmpty() ? "." : ", at " + manager.revision() + '.');
-            boolean paused = manager.canPause() && Manager.isPaused(manager.state());
-            answer.put("managed", text + (paused ? " Its sync is paused. To resume: " + manager.resumeCommand() : ""));
-        });
+    /** Returns a sentence about the tool that manages an object, or an empty string if none does. */
+    public String describe(StoredObject object, long revision) {
+        return at(revision).of(object).map(GitOpsPast::sentence).orElse("");
+    }
+
+    private static String sentence(Manager manager) {
+        String text = (manager.confirmed() ? "Managed by " : "Marked as managed by ")
+                + manager.title()
+                + (manager.revision().isEmpty() ? "." : ", at " + manager.revision() + '.');
+        boolean paused = manager.canPause() && Manager.isPaused(manager.state());
+        return text + (paused ? " Its sync is paused. To resume: " + manager.resumeCommand() : "");
     }
 
     /** For the revision of a change: {@code commit 3f2a… of Argo CD's Application argocd/shop}, or empty. */

@@ -76,7 +76,10 @@ public final class WhyRoute implements HistoryRoute {
                 .of(explanation.last())
                 .forEach(difference -> response.withArray("differences").add(difference.json()));
         GitOpsPast gitOps = new GitOpsPast(parts, caller);
-        gitOps.describe(explanation.last().object(), revision, response);
+        String managed = gitOps.describe(explanation.last().object(), revision);
+        if (!managed.isEmpty()) {
+            response.put("managed", managed);
+        }
         for (JsonNode change : response.findParents("revision")) {
             String source =
                     change.has("text") ? gitOps.source(change.path("revision").asLong()) : "";

@@ -35,8 +35,8 @@ class BlameTest {
         while (next < rows.size() && blame.take(rows.get(next))) {
             next++;
         }
-        blame.lines(lines::add);
-        return blame.head();
+        blame.lines(line -> lines.add(Json.toTree(line)));
+        return Json.toTree(blame.head(10, 3, "", List.of()));
     }
 
     /** The lines from a field on, as {@code user|text|before}. */

@@ -1,5 +1,8 @@
 package dev.troupe.apicommands.command;
 
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.HistoryJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.apicommands.history.BlameText;
@@ -58,9 +61,10 @@ public final class BlameCommand implements Callable<Integer> {
         }
         if (format.isEmpty()) {
             BlameText text = new BlameText(ZoneId.systemDefault());
-            text.notes(head).forEach(System.err::println);
-            BlameText.sources(lines).forEach(System.err::println);
-            text.lines(lines).forEach(System.out::println);
+            List<BlameLine> blamed = lines.stream().map(line -> HistoryJson.read(line, BlameLine.class)).toList();
+            text.notes(HistoryJson.read(head, BlameHead.class)).forEach(System.err::println);
+            BlameText.sources(blamed).forEach(System.err::println);
+            text.lines(blamed).forEach(System.out::println);
         } else {
             ((ObjectNode) head).putArray("lines").addAll(lines);
             System.out.println(head);

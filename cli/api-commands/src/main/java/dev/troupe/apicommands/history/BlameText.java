@@ -1,5 +1,9 @@
 package dev.troupe.apicommands.history;
 
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameAuthor;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
@@ -27,46 +31,47 @@ public record BlameText(ZoneId zone) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     /** A line for each line of the object, in columns. */
-    public List<String> lines(List<JsonNode> lines) {
+    public List<String> lines(List<BlameLine> lines) {
         int revisions =
                 lines.stream().mapToInt(line -> revision(line).length()).max().orElse(1);
         int users = lines.stream().mapToInt(line -> user(line).length()).max().orElse(1);
         String format = "%" + revisions + "s  %s  %-" + Math.max(1, users) + "s  | %s%s";
         return lines.stream()
                 .map(line -> format.formatted(
-                        revision(line), time(line), user(line), TerminalText.lines(Json.text(line, "text")), was(line)))
+                        revision(line), time(line.at()), user(line), TerminalText.lines(line.text()), was(line)))
                 .toList();
     }
 
     /** The commits with which the revisions of the lines came. */
-    public static Stream<String> sources(List<JsonNode> lines) {
+    public static Stream<String> sources(List<BlameLine> lines) {
         return lines.stream()
-                .filter(line -> line.has("source"))
-                .map(line -> TerminalText.line(revision(line) + " came with " + Json.text(line, "source")))
+                .filter(line -> !line.source().isEmpty())
+                .map(line -> TerminalText.line(revision(line) + " came with " + line.source()))
                 .distinct();
     }
 
-    private static String revision(JsonNode line) {
-        return (line.has("orEarlier") ? "^" : "") + line.path("revision").asLong();
+    private static String revision(BlameLine line) {
+        return (line.orEarlier() ? "^" : "") + line.revision();
     }
 
-    private String time(JsonNode change) {
-        return TIME.format(Instant.parse(Json.text(change, "at")).atZone(zone));
+    private String time(String at) {
+        return TIME.format(Instant.parse(at).atZone(zone));
+    }
+
+    private static String user(BlameLine line) {
+        return line.orEarlier() ? "or earlier" : user(line.user());
     }
 
     /** Troupe's own parts stand in brackets. */
-    private static String user(JsonNode change) {
-        if (change.has("orEarlier")) {
-            return "or earlier";
-        }
-        String user = TerminalText.line(Json.text(change, "user"));
+    private static String user(@Nullable String name) {
+        String user = name == null ? "" : TerminalText.line(name);
         return Origin.of(user).isPerson()
                 ? user
                 : '(' + user.replace(UserInfo.CONTROLLER_PREFIX, "").replaceFirst("^system:", "") + ')';
     }
 
-    private static String was(JsonNode line) {
-        JsonNode before = line.get("before");
+    private static String was(BlameLine line) {
+        JsonNode before = line.before();
         if (before == null) {
             return "";
         }
@@ -75,46 +80,48 @@ public record BlameText(ZoneId zone) {
     }
 
     /** What a reader must know about the object as a whole, from the first line of the answer. */
-    public List<String> notes(JsonNode head) {
+    public List<String> notes(BlameHead head) {
         List<String> notes = new ArrayList<>();
-        notes.add(TerminalText.line(ChangeLine.object(head)) + " at revision "
-                + head.path("revision").asLong() + "; times are in " + zone.getId());
-        head.optional("managed").ifPresent(text -> notes.add(TerminalText.line(text.asText())));
-        JsonNode deleted = head.get("deleted");
+        notes.add(TerminalText.line(ChangeLine.object(head.resource(), head.namespace(), head.name())) + " at revision "
+                + head.revision() + "; times are in " + zone.getId());
+        if (!head.managed().isEmpty()) {
+            notes.add(TerminalText.line(head.managed()));
+        }
+        BlameAuthor deleted = head.deleted();
         if (deleted != null) {
             notes.add("it was deleted " + by(deleted)
                     + (isCompacted(deleted, head)
                             ? ", and its content has been compacted"
                             : "; this is its last state"));
         }
-        JsonNode earlier = head.get("earlierDeleted");
+        BlameAuthor earlier = head.earlierDeleted();
         if (earlier != null) {
             notes.add("an earlier object of this name was deleted " + by(earlier)
                     + (isCompacted(earlier, head)
                             ? ""
-                            : "; --at " + earlier.path("revision").asLong() + " shows it"));
+                            : "; --at " + earlier.revision() + " shows it"));
         }
-        JsonNode end = head.get("searchEnded");
+        BlameAuthor end = head.searchEnded();
         if (end != null) {
-            long revision = end.path("revision").asLong();
-            String reason = switch (Json.text(end, "reason")) {
-                case "limit" ->
-                    "only the last " + head.path("changes").asLong() + " changes were searched; --at " + revision
+            long revision = end.revision();
+            String reason = switch (end.reason()) {
+                case BlameAuthor.LIMIT ->
+                    "only the last " + head.changes() + " changes were searched; --at " + revision
                             + " searches further";
-                case "compacted" -> "older history has been compacted";
-                default -> "the search ended there (" + TerminalText.line(Json.text(end, "reason")) + ')';
+                case BlameAuthor.COMPACTED -> "older history has been compacted";
+                default -> "the search ended there (" + TerminalText.line(end.reason()) + ')';
             };
             notes.add("lines with ^ were set at revision " + revision + " or earlier: " + reason);
         }
         return notes;
     }
 
-    private static boolean isCompacted(JsonNode change, JsonNode head) {
-        return change.path("revision").asLong() <= head.path("compacted").asLong();
+    private static boolean isCompacted(BlameAuthor change, BlameHead head) {
+        return change.revision() <= head.compacted();
     }
 
-    private String by(JsonNode change) {
-        return "by " + user(change) + " at " + time(change) + " (revision "
-                + change.path("revision").asLong() + ')';
+    private String by(BlameAuthor change) {
+        return "by " + user(change.user()) + " at " + time(change.at()) + " (revision "
+                + change.revision() + ')';
     }
 }

@@ -1,5 +1,8 @@
 package dev.troupe.apicommands.history;
 
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.HistoryJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
@@ -9,6 +12,10 @@ import org.junit.jupiter.api.Test;
 class BlameTextTest {
     private final BlameText text = new BlameText(ZoneId.of("Europe/Berlin"));
 
+    private static BlameHead head(String json) {
+        return HistoryJson.read(Json.read(json), BlameHead.class);
+    }
+
     @Test
     void controllersStandInBracketsAndOldLinesNameNobody() {
         String lines = """
@@ -16,7 +23,7 @@ class BlameTextTest {
                  {"revision":120,"at":"2026-12-01T11:00:00.5Z","user":"ann","text":"  replicas: 3","before":2},
                  {"revision":121,"at":"2026-12-01T11:00:01Z","user":"system:serviceaccount:kube-system:job-controller",
                   "text":"  note: \\u001b","before":""}]""";
-        assertThat(text.lines(Json.read(lines).valueStream().toList()))
+        assertThat(text.lines(Json.read(lines).valueStream().map(line -> HistoryJson.read(line, BlameLine.class)).toList()))
                 .containsExactly(
                         " ^9  2026-12-01 11:00:00  or earlier        | spec:",
                         "120  2026-12-01 12:00:00  ann               |   replicas: 3  # was 2",
@@ -25,7 +32,7 @@ class BlameTextTest {
 
     @Test
     void notesSayWhatIsDeletedAndWhereTheSearchEnded() {
-        assertThat(text.notes(Json.read("""
+        assertThat(text.notes(head("""
                         {"resource":"pods","namespace":"a","name":"p","revision":50,"compacted":3,"changes":2000,
                          "deleted":{"revision":40,"at":"2026-12-01T10:00:00Z","user":"ann"},
                          "searchEnded":{"revision":7,"reason":"limit"}}""")))
@@ -39,9 +46,9 @@ class BlameTextTest {
     @Test
     void aReasonOfALaterReleaseIsNotTakenForCompaction() {
         String head = "{\"searchEnded\":{\"revision\":7,\"reason\":\"%s\"}}";
-        assertThat(text.notes(Json.read(head.formatted("compacted"))).getLast())
+        assertThat(text.notes(head(head.formatted("compacted"))).getLast())
                 .endsWith("older history has been compacted");
-        assertThat(text.notes(Json.read(head.formatted("timeout"))).getLast())
+        assertThat(text.notes(head(head.formatted("timeout"))).getLast())
                 .endsWith("the search ended there (timeout)");
     }
 }
