@@ -3,7 +3,6 @@ package dev.troupe.cli.testhost;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.apicommands.chaos.check.ClockTime;
@@ -11,6 +10,9 @@ import dev.troupe.apicommands.history.ChangeLine;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.apicommands.history.WhyText;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.WhyResponse;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -139,7 +141,7 @@ final class FailureStory {
         try {
             JsonNode answer = history.document(
                     "GET", "why", Map.of("object", workload.object(), "namespace", workload.namespace()));
-            return WhyText.of(answer, ZonedDateTime.now(ZoneId.systemDefault()));
+            return WhyText.of(HistoryJson.read(answer, WhyResponse.class), ZonedDateTime.now(ZoneId.systemDefault()));
         } catch (IOException e) {
             return List.of("The history cannot tell why: " + Failures.text(e));
         }
@@ -147,9 +149,10 @@ final class FailureStory {
 
     private void addChanges(String namespace) throws IOException {
         Deque<String> last = new ArrayDeque<>();
-        new HistoryQuery().text("namespace", namespace).get(history, "events", _ -> {}, change -> {
-            if (!Json.text(change, "resource").equals("events")) {
-                last.add(ClockTime.text(Instant.parse(Json.text(change, "at"))) + "  " + ChangeLine.brief(change));
+        new HistoryQuery().text("namespace", namespace).get(history, "events", _ -> {}, line -> {
+            HistoryChange change = HistoryJson.read(line, HistoryChange.class);
+            if (!change.resource().equals("events")) {
+                last.add(ClockTime.text(Instant.parse(change.at())) + "  " + ChangeLine.brief(change));
             }
             if (last.size() > LAST_CHANGES) {
                 last.remove();

@@ -13,6 +13,8 @@ import dev.troupe.apicommands.history.DifferenceText;
 import dev.troupe.apicommands.history.StatePrinter;
 import dev.troupe.apicommands.history.StateTable;
 import dev.troupe.nodeprocess.logging.NodeLogEncoder;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.HistoryJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -65,7 +67,7 @@ class TerminalTextTest {
         table.add(event);
         table.print(out);
 
-        assertThat(ChangeLine.of(event))
+        assertThat(ChangeLine.of(HistoryJson.read(event, HistoryChange.class)))
                 .endsWith(": " + SHOWN + "; " + SHOWN + '=' + SHOWN)
                 .hasLineCount(1);
         assertThat(new DifferenceText().add(event)).isEqualTo("~ /" + SHOWN + "\n    + " + SHOWN + ": " + SHOWN);

@@ -1,13 +1,11 @@
 package dev.troupe.history.blame;
 
-import dev.troupe.protocol.history.BlameLine;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import dev.troupe.protocol.history.BlameLine;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who made a change, and when.

@@ -1,17 +1,17 @@
 package dev.troupe.history.blame;
 
-import dev.troupe.protocol.history.BlameLine;
-import dev.troupe.protocol.history.BlameHead;
-import dev.troupe.protocol.history.BlameAuthor;
-import dev.troupe.api.ResourceKey;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.schema.Schema;
+import dev.troupe.protocol.history.BlameAuthor;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.history.Origin;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -92,13 +92,31 @@ final class Blame {
         BlameAuthor searchEnded = isCreationFound() ? null : endOfSearch();
         BlameAuthor deleted = newest.exists() ? null : author(newest);
         BlameAuthor earlierDeleted = earlierDeletion == null ? null : author(earlierDeletion);
-        return new BlameHead(key.resource(), key.namespace(), key.name(), uid(newest), rows, created, searchEnded,
-                deleted, earlierDeleted, revision, compacted, managed, missing);
+        return new BlameHead(
+                key.resource(),
+                key.namespace(),
+                key.name(),
+                uid(newest),
+                rows,
+                created,
+                searchEnded,
+                deleted,
+                earlierDeleted,
+                revision,
+                compacted,
+                managed,
+                missing);
     }
 
     private static BlameAuthor author(JournalEntry entry) {
         String user = entry.event().by().user();
-        return new BlameAuthor(entry.revision(), entry.event().at().toString(), false, user, Origin.of(user).text(), "");
+        return new BlameAuthor(
+                entry.revision(),
+                entry.event().at().toString(),
+                false,
+                user,
+                Origin.of(user).text(),
+                "");
     }
 
     private BlameAuthor endOfSearch() {

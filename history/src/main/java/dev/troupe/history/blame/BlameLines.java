@@ -1,13 +1,12 @@
 package dev.troupe.history.blame;
 
-import dev.troupe.protocol.history.BlameLine;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.troupe.history.query.SecretContent;
+import dev.troupe.protocol.history.BlameLine;
 import dev.troupe.protocol.history.FieldChange;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes an object as lines of YAML, each with its field, its author and the value before. */
 final class BlameLines {

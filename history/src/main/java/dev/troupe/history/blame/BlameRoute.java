@@ -2,7 +2,6 @@ package dev.troupe.history.blame;
 
 import static dev.troupe.history.query.LineResponse.line;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;

@@ -1,14 +1,16 @@
 package dev.troupe.history.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.history.SpanSummary;
 import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import java.util.List;
 
 /**
  * One row of the history as a JSON line: the user, the object, the events, and the merge patch from the previous
@@ -20,35 +22,35 @@ public final class ChangeJson {
 
     private ChangeJson() {}
 
-    public static ObjectNode of(JournalEntry entry) {
+    public static HistoryChange of(JournalEntry entry, Origin origin) {
         ObjectEvent event = entry.event();
-        ObjectNode line = Json.object()
-                .put("revision", entry.revision())
-                .put("at", event.at().toString())
-                .put("user", event.by().user());
-        ArrayNode groups = line.putArray("groups");
-        event.by().groups().forEach(groups::add);
-        line.put("verb", event.verb())
-                .put("type", entry.type().name())
-                .put("resource", entry.key().resource())
-                .put("namespace", entry.key().namespace())
-                .put("name", entry.key().name())
-                .put("uid", entry.object().header().uid());
-        ArrayNode facts = line.putArray("facts");
-        event.facts().forEach(fact -> facts.add(text(fact)));
-        RecordedSpan.in(entry).ifPresent(recorded -> line.set("chaos", recorded.json()));
+        ResourceKey key = entry.key();
+        List<String> facts = event.facts().stream().map(ChangeJson::text).toList();
+        SpanSummary chaos = RecordedSpan.in(entry).map(RecordedSpan::summary).orElse(null);
+        // The cause's note is left out, because it may tell about an object that the caller may not read.
         Cause cause = event.cause();
-        if (cause != null) {
-            // The note may tell about an object that the caller may not read.
-            line.putObject("cause").put("reason", cause.reason()).put("revision", cause.revision());
-        }
+        HistoryChange.CausedBy causedBy =
+                cause == null ? null : new HistoryChange.CausedBy(cause.reason(), cause.revision());
         JsonNode patch = event.mergePatch();
-        if (patch != null) {
-            line.set(
-                    "patch",
-                    entry.key().resource().equals(Resources.SECRETS) ? SecretContent.replaced(patch, HIDDEN) : patch);
+        if (patch != null && key.resource().equals(Resources.SECRETS)) {
+            patch = SecretContent.replaced(patch, HIDDEN);
         }
-        return line;
+        return new HistoryChange(
+                entry.revision(),
+                event.at().toString(),
+                event.by().user(),
+                event.by().groups(),
+                event.verb(),
+                entry.type().name(),
+                key.resource(),
+                key.namespace(),
+                key.name(),
+                entry.object().header().uid(),
+                facts,
+                chaos,
+                causedBy,
+                patch,
+                origin.text());
     }
 
     /** The text of an event. */

@@ -1,6 +1,5 @@
 package dev.troupe.history.query;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -76,6 +75,12 @@ public final class GitOpsPast {
             sources.put(change, row.flatMap(this::source).orElse(""));
         }
         return sources.getOrDefault(change, "");
+    }
+
+    /** Returns a sentence about a change, followed by the change's {@link #source} in brackets if it has one. */
+    public String withSource(String sentence, long change) {
+        String source = source(change);
+        return source.isEmpty() ? sentence : sentence + " (" + source + ')';
     }
 
     private Optional<String> source(JournalEntry row) {

@@ -143,7 +143,7 @@ public final class HistoryHandler {
         Consumer<JournalEntry> tell = entry -> {
             Origin origin = Origin.listed(entry);
             if (visible.shows(entry) && selectors.selects(entry) && (!onlyPeople || origin.isPerson())) {
-                line(out, ChangeJson.of(entry).put("origin", origin.text()));
+                line(out, ChangeJson.of(entry, origin));
             }
         };
         // Errors must be detected before the first line is sent.

@@ -74,7 +74,7 @@ public final class MarksRoute implements HistoryRoute {
         }
         spans.found().stream()
                 .filter(recorded -> concerns(recorded, selection))
-                .forEach(recorded -> head.withArray("spans").add(recorded.json()));
+                .forEach(recorded -> head.withArray("spans").add(Json.toTree(recorded.summary())));
         line(out, parts.withMissing(head, after, upTo, selection.resources()));
         marks.lines().forEach(mark -> line(out, mark));
     }

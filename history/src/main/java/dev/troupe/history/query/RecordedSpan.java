@@ -1,13 +1,11 @@
 package dev.troupe.history.query;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.chaos.ChaosEvents;
 import dev.troupe.protocol.chaos.ChaosSpan;
 import dev.troupe.protocol.chaos.ChaosSpan.Subject;
+import dev.troupe.protocol.history.SpanSummary;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -68,25 +66,22 @@ public record RecordedSpan(ChaosSpan span, JournalEntry row) {
     }
 
     /** The form in all routes (the module's README). */
-    public ObjectNode json() {
-        ObjectNode json = Json.object()
-                .put("run", span.run())
-                .put("number", span.number())
-                .put("kind", span.kind().name().toLowerCase(Locale.ROOT))
-                .put("action", span.action())
-                .put("text", span.sentence())
-                .put("start", span.start().toString());
-        span.end()
-                .ifPresentOrElse(
-                        end -> json.put("end", end.toString()),
-                        () -> json.put("seen", row.event().at().toString()));
-        ArrayNode subjects = json.putArray("subjects");
-        for (ResourceKey subject : subjects()) {
-            subjects.addObject()
-                    .put("resource", subject.resource())
-                    .put("namespace", subject.namespace())
-                    .put("name", subject.name());
-        }
-        return json;
+    public SpanSummary summary() {
+        String kind = span.kind().name().toLowerCase(Locale.ROOT);
+        String end = span.end().map(Instant::toString).orElse("");
+        String seen = end.isEmpty() ? row.event().at().toString() : "";
+        List<SpanSummary.Affected> affected = subjects().stream()
+                .map(key -> new SpanSummary.Affected(key.resource(), key.namespace(), key.name()))
+                .toList();
+        return new SpanSummary(
+                span.run(),
+                span.number(),
+                kind,
+                span.action(),
+                span.sentence(),
+                span.start().toString(),
+                end,
+                seen,
+                affected);
     }
 }

@@ -1,22 +1,23 @@
 package dev.troupe.history.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
+import dev.troupe.protocol.history.WhyMemory;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.UsageResolution;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Adds to an answer of {@code why} the memory of the containers that were killed for lack of it. */
+/** Finds, for an answer of {@code why}, the memory of the containers that were killed for lack of it. */
 public record MemoryBeforeKill(RunReadings readings) {
     /** Below this share of the limit, the readings do not explain the kill. */
     private static final double NEAR_LIMIT = 0.8;
@@ -28,25 +29,15 @@ public record MemoryBeforeKill(RunReadings readings) {
                 .flatMap(list -> pod.view().path("status").path(list).valueStream());
     }
 
-    /** Waits for the pod's node, for three seconds at most. Does nothing for other objects. */
-    public void add(StoredObject pod, ObjectNode response) {
+    /** Waits for the pod's node, for three seconds at most. Returns nothing for other objects. */
+    public List<WhyMemory> of(StoredObject pod) {
         if (!pod.key().resource().equals(Resources.PODS)) {
-            return;
+            return List.of();
         }
-        for (Kill kill : statuses(pod).flatMap(status -> kill(status).stream()).toList()) {
-            ObjectNode json = response.withArray("memory").addObject();
-            json.put("container", kill.container()).put("killedAt", Timestamps.format(kill.at()));
-            long limit = pod.asPod().spec().memoryLimitBytes(kill.container());
-            if (limit > 0) {
-                json.put("limitBytes", limit);
-            }
-            RunReadings.Readings found = readings.of(pod, kill.container(), kill.started(), kill.at());
-            if (found.refusal().isEmpty()) {
-                addReadings(found, kill, limit, json);
-            } else {
-                json.put("note", found.refusal());
-            }
-        }
+        return statuses(pod)
+                .flatMap(status -> kill(status).stream())
+                .map(kill -> before(kill, pod))
+                .toList();
     }
 
     private static Optional<Kill> kill(JsonNode status) {
@@ -59,14 +50,21 @@ public record MemoryBeforeKill(RunReadings readings) {
                 : Optional.empty();
     }
 
-    private static void addReadings(RunReadings.Readings found, Kill kill, long limit, ObjectNode json) {
+    private WhyMemory before(Kill kill, StoredObject pod) {
+        String killedAt = Timestamps.format(kill.at());
+        long limit = Math.max(0, pod.asPod().spec().memoryLimitBytes(kill.container()));
+        RunReadings.Readings found = readings.of(pod, kill.container(), kill.started(), kill.at());
+        if (!found.refusal().isEmpty()) {
+            return new WhyMemory(kill.container(), killedAt, limit, null, null, found.refusal());
+        }
         NavigableMap<Long, Long> memory = new TreeMap<>();
         found.points().forEach((time, point) -> memory.put(time, point.get(Measure.MEMORY_BYTES)));
         memory.values().removeIf(bytes -> bytes == 0);
-        ArrayNode points =
-                json.put("stepSeconds", found.resolution().stepSeconds()).putArray("points");
-        memory.forEach((time, bytes) -> points.addArray().add(time).add(bytes));
-        note(kill, memory, found.resolution(), limit).ifPresent(note -> json.put("note", note));
+        List<List<Long>> points = new ArrayList<>();
+        memory.forEach((time, bytes) -> points.add(List.of(time, bytes)));
+        String note = note(kill, memory, found.resolution(), limit).orElse("");
+        return new WhyMemory(
+                kill.container(), killedAt, limit, found.resolution().stepSeconds(), points, note);
     }
 
     private static Optional<String> note(

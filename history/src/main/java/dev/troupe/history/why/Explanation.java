@@ -1,11 +1,11 @@
 package dev.troupe.history.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.JournalRows.Numbered;
+import dev.troupe.protocol.history.WhyResponse;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
@@ -131,28 +131,23 @@ record Explanation(
         return last.key().resource().equals(Resources.PODS) && (!last.exists() || Chains.hasEnded(last));
     }
 
-    ObjectNode json() {
-        ObjectNode json = Json.object()
-                .put("kind", last.object().kind())
-                .put("resource", last.key().resource())
-                .put("namespace", last.key().namespace())
-                .put("name", last.key().name())
-                .put("uid", last.object().header().uid())
-                .put("exists", last.exists());
-        json.putArray("answers").addAll(answers.stream().map(WhyAnswer::json).toList());
+    /** Returns null unless the object is a workload whose guarded rollout has failed. */
+    WhyResponse.@Nullable FailedGuard failedGuard() {
         JsonNode guarded = Conditions.find(last.object().view(), "Guarded");
-        if (Family.isWorkload(last.key()) && Json.text(guarded, "status").equals("False")) {
-            json.putObject("guard")
-                    .put("reason", Json.text(guarded, "reason"))
-                    .put("message", Json.text(guarded, "message"))
-                    .put("time", Json.text(guarded, "lastTransitionTime"));
+        if (!Family.isWorkload(last.key()) || !Json.text(guarded, "status").equals("False")) {
+            return null;
         }
-        if (predecessor != null) {
-            json.putObject("predecessor")
-                    .put("uid", predecessor.object().header().uid())
-                    .put("revision", predecessor.revision())
-                    .put("at", predecessor.event().at().toString());
+        return new WhyResponse.FailedGuard(
+                Json.text(guarded, "reason"), Json.text(guarded, "message"), Json.text(guarded, "lastTransitionTime"));
+    }
+
+    WhyResponse.@Nullable Predecessor shownPredecessor() {
+        if (predecessor == null) {
+            return null;
         }
-        return json;
+        return new WhyResponse.Predecessor(
+                predecessor.object().header().uid(),
+                predecessor.revision(),
+                predecessor.event().at().toString());
     }
 }

@@ -1,7 +1,6 @@
 package dev.troupe.history.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -14,10 +13,17 @@ import dev.troupe.protocol.object.UserInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
-/** Adds the last lines that a pod's containers logged to an explanation. They come from the pod's node, never from rows. */
+/** Fetches the last lines that a pod's containers logged, for an explanation. They come from the pod's node, never from rows. */
 record LastLines(HistoryParts parts, LogTails nodes) {
     private static final String LOGS = "pods/log";
+
+    /**
+     * @param tails the last lines of each run, or null if no node has answered
+     * @param note why there are no lines, or empty
+     */
+    record Fetched(@Nullable List<JsonNode> tails, String note) {}
 
     /** Rights in a namespace reach back only to its creation, so this one may have to be found. */
     boolean mayRead(UserInfo caller, JournalEntry pod, RowSearch rows) {
@@ -44,7 +50,7 @@ record LastLines(HistoryParts parts, LogTails nodes) {
     }
 
     /** Waits for the node, for some seconds at most. */
-    void add(Explanation explanation, ObjectNode response) {
+    Fetched fetch(Explanation explanation) {
         ObjectHeader pod = explanation.last().object().header();
         List<JsonNode> tails;
         try {
@@ -54,18 +60,17 @@ record LastLines(HistoryParts parts, LogTails nodes) {
                     .valueStream()
                     .toList();
         } catch (CompletionException e) {
-            response.put("logsNote", "Node " + pod.nodeName() + " gives no logs: " + Failures.text(e));
-            return;
+            return new Fetched(null, "Node " + pod.nodeName() + " gives no logs: " + Failures.text(e));
         }
         List<JsonNode> wanted = tails.stream()
                 .filter(tail -> explanation.isEndedPod()
                         ? isLast(tail, tails)
                         : explanation.runs().stream().anyMatch(run -> run.hasLogged(tail)))
                 .toList();
-        response.putArray("logs").addAll(wanted);
         if (wanted.isEmpty()) {
-            response.put("logsNote", "Node " + pod.nodeName() + " has no lines that the containers logged.");
+            return new Fetched(wanted, "Node " + pod.nodeName() + " has no lines that the containers logged.");
         }
+        return new Fetched(wanted, "");
     }
 
     private static boolean isLast(JsonNode tail, List<JsonNode> all) {

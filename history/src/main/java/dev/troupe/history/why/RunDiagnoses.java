@@ -1,38 +1,38 @@
 package dev.troupe.history.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.history.usage.DeathDiagnosis;
 import dev.troupe.history.usage.EndedRun;
 import dev.troupe.history.usage.RunReadings;
+import dev.troupe.protocol.history.WhyResponse;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.JavaOptions;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageResolution;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds to the explanation of a pod why its containers have died, from what the caller may see of their usage and logs. */
+/** Tells why the containers of an explained pod have died, from what the caller may see of their usage and logs. */
 record RunDiagnoses(Explanation explanation, RunReadings readings) {
-    /** @param response has the last lines of the runs already */
-    void addTo(ObjectNode response) {
+    /** @param logs the last lines of the runs */
+    List<WhyResponse.Diagnosis> from(List<JsonNode> logs) {
+        List<WhyResponse.Diagnosis> diagnoses = new ArrayList<>();
         StoredObject pod = explanation.last().object();
         List<ContainerRun> runs = explanation.isEndedPod() ? ContainerRun.failed(pod) : explanation.runs();
         for (ContainerRun run : runs) {
-            for (DeathDiagnosis diagnosis : DeathDiagnosis.of(ended(run, response.path("logs")))) {
-                response.withArray("diagnoses")
-                        .addObject()
-                        .put("container", run.container())
-                        .put("cause", diagnosis.cause().text())
-                        .put("text", diagnosis.text());
+            for (DeathDiagnosis diagnosis : DeathDiagnosis.of(ended(run, logs))) {
+                diagnoses.add(new WhyResponse.Diagnosis(
+                        run.container(), diagnosis.cause().text(), diagnosis.text()));
             }
         }
+        return diagnoses;
     }
 
-    private EndedRun ended(ContainerRun run, JsonNode logs) {
+    private EndedRun ended(ContainerRun run, List<JsonNode> logs) {
         Optional<WhyAnswer.Step> report = explanation.answers().stream()
                 .flatMap(answer -> answer.steps().stream())
                 .filter(step -> run.equals(step.run()))
@@ -46,7 +46,7 @@ record RunDiagnoses(Explanation explanation, RunReadings readings) {
         } else if (report.filter(step -> step.symptom() == Symptom.PROBE).isPresent()) {
             end = EndedRun.End.FAILED_PROBE;
         }
-        JsonNode tail = logs.valueStream().filter(run::hasLogged).findFirst().orElseGet(Json::object);
+        JsonNode tail = logs.stream().filter(run::hasLogged).findFirst().orElseGet(Json::object);
         return new EndedRun(
                 end,
                 JavaOptions.inSpec(spec(pod, run.container())),

@@ -1,9 +1,9 @@
 package dev.troupe.history.why;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.history.WhyDifference;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -53,24 +53,26 @@ record StartDifference(
         return "troupe undo " + key.resource() + '/' + key.name() + " -n " + key.namespace();
     }
 
-    ObjectNode json() {
-        ObjectNode json = Json.object().put("kind", kind).put("text", text).put("pod", pod.name());
-        if (object != null) {
-            json.put("resource", object.resource()).put("name", object.name());
-            if (!object.namespace().isEmpty()) {
-                json.put("namespace", object.namespace());
-            }
+    WhyDifference shown(GitOpsPast gitOps) {
+        String resource = object == null ? "" : object.resource();
+        String name = object == null ? "" : object.name();
+        String namespace = object == null ? "" : object.namespace();
+        if (change == null) {
+            return new WhyDifference(kind, text, pod.name(), resource, name, namespace, keys, null, "", null, "");
         }
-        keys.forEach(key -> json.withArray("keys").add(key));
-        if (change != null) {
-            json.put("user", change.event().by().user())
-                    .put("time", change.event().at().toString())
-                    .put("revision", change.revision());
-            if (undoable) {
-                json.put(
-                        "undo", undo(change.key()) + " --since " + change.revision() + " --until " + change.revision());
-            }
-        }
-        return json;
+        long revision = change.revision();
+        String command = undoable ? undo(change.key()) + " --since " + revision + " --until " + revision : "";
+        return new WhyDifference(
+                kind,
+                gitOps.withSource(text, revision),
+                pod.name(),
+                resource,
+                name,
+                namespace,
+                keys,
+                change.event().by().user(),
+                change.event().at().toString(),
+                revision,
+                command);
     }
 }

@@ -1,9 +1,10 @@
 package dev.troupe.history.why;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.RecordedSpan;
 import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.history.SpanSummary;
+import dev.troupe.protocol.history.WhyChain;
 import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.time.Instant;
@@ -59,33 +60,29 @@ record WhyAnswer(String question, String headline, List<Step> steps, ChainEnd.@N
             return new Step(text, row, time, symptom, span, ended);
         }
 
-        ObjectNode json() {
-            ObjectNode json = Json.object().put("text", text);
-            if (span != null) {
-                json.set("chaos", span.json());
+        WhyChain.Link link(GitOpsPast gitOps) {
+            SpanSummary chaos = span == null ? null : span.summary();
+            if (row == null) {
+                // Clients take each step with the field at for a cause.
+                return WhyChain.Link.remark(text, chaos, time == null ? "" : time.toString());
             }
-            // Clients take each step with the field at for a cause.
-            if (row == null && time != null) {
-                json.put("time", time.toString());
-            }
-            if (row != null) {
-                Instant written = row.event().at();
-                if (span == null && time != null && !time.equals(written)) {
-                    json.put("reportedAt", written.toString());
-                }
-                json.put("revision", row.revision())
-                        .put("at", (time == null ? written : time).toString())
-                        .put("user", row.event().by().user())
-                        .put("origin", Origin.of(row).text())
-                        .put("resource", row.key().resource())
-                        .put("namespace", row.key().namespace())
-                        .put("name", row.key().name());
-                Cause cause = row.event().cause();
-                if (cause != null) {
-                    json.put("reason", cause.reason());
-                }
-            }
-            return json;
+            Instant written = row.event().at();
+            Instant happened = time == null ? written : time;
+            String reportedAt = span == null && !happened.equals(written) ? written.toString() : "";
+            Cause cause = row.event().cause();
+            return new WhyChain.Link(
+                    gitOps.withSource(text, row.revision()),
+                    chaos,
+                    "",
+                    reportedAt,
+                    row.revision(),
+                    happened.toString(),
+                    row.event().by().user(),
+                    Origin.of(row).text(),
+                    row.key().resource(),
+                    row.key().namespace(),
+                    row.key().name(),
+                    cause == null ? null : cause.reason());
         }
     }
 
@@ -112,11 +109,12 @@ record WhyAnswer(String question, String headline, List<Step> steps, ChainEnd.@N
         return steps.reversed().stream().filter(step -> step.row() != null).findFirst();
     }
 
-    ObjectNode json() {
-        ObjectNode json = Json.object().put("question", question).put("headline", headline);
-        json.putArray("steps").addAll(steps.stream().map(Step::json).toList());
-        return end == null
-                ? json.put("end", "complete")
-                : json.put("end", end.name().toLowerCase(Locale.ROOT)).put("note", end.text);
+    WhyChain chain(GitOpsPast gitOps) {
+        List<WhyChain.Link> links =
+                steps.stream().map(step -> step.link(gitOps)).toList();
+        if (end == null) {
+            return new WhyChain(question, headline, links, WhyChain.COMPLETE, "");
+        }
+        return new WhyChain(question, headline, links, end.name().toLowerCase(Locale.ROOT), end.text);
     }
 }

@@ -1,9 +1,6 @@
 package dev.troupe.history.why;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.apiserver.node.PastUsages;
@@ -22,11 +19,18 @@ import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.JournalRows.Numbered;
+import dev.troupe.protocol.history.WhyChain;
+import dev.troupe.protocol.history.WhyDifference;
+import dev.troupe.protocol.history.WhyMemory;
+import dev.troupe.protocol.history.WhyResponse;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
 
 /** Serves {@code /troupe/why}: one JSON document with the chains of causes of an object (docs/history/why.md). */
 public final class WhyRoute implements HistoryRoute {
@@ -51,7 +55,7 @@ public final class WhyRoute implements HistoryRoute {
         parts.lines(requestContext, out -> LineResponse.line(out, explain(keys, query, caller)));
     }
 
-    private ObjectNode explain(List<ResourceKey> keys, Query query, UserInfo caller) {
+    private WhyResponse explain(List<ResourceKey> keys, Query query, UserInfo caller) {
         VisiblePast visible = parts.visibleTo(caller);
         keys.forEach(visible::naming);
         List<ResourceKey> allowed =
@@ -71,38 +75,52 @@ public final class WhyRoute implements HistoryRoute {
                     explanation, hasLogs(explanation) && lastLines.mayRead(caller, last.entry(), search.anew()));
         });
         Explanation explanation = withChaos(found.explanation(), visible, revision);
-        ObjectNode response = explanation.json();
-        new StartDifferences(present, visible, revision)
-                .of(explanation.last())
-                .forEach(difference -> response.withArray("differences").add(difference.json()));
+        JournalEntry last = explanation.last();
         GitOpsPast gitOps = new GitOpsPast(parts, caller);
-        String managed = gitOps.describe(explanation.last().object(), revision);
-        if (!managed.isEmpty()) {
-            response.put("managed", managed);
-        }
-        for (JsonNode change : response.findParents("revision")) {
-            String source =
-                    change.has("text") ? gitOps.source(change.path("revision").asLong()) : "";
-            if (!source.isEmpty()) {
-                ((ObjectNode) change).put("text", Json.text(change, "text") + " (" + source + ')');
-            }
-        }
-        parts.withMissing(response, 0, revision, resourcesOf(response, keys.getFirst()));
-        if (!now) {
-            response.put("revision", revision);
-        } else if (!Chains.isDeleted(explanation.last())) {
-            present.trouble(explanation.last().object())
-                    .ifPresent(answer -> response.withArray("answers").insert(0, answer.json()));
+        String managed = gitOps.describe(last.object(), revision);
+        List<WhyChain> answers = new ArrayList<>();
+        explanation.answers().forEach(answer -> answers.add(answer.chain(gitOps)));
+        List<WhyDifference> differences = new ArrayList<>();
+        new StartDifferences(present, visible, revision)
+                .of(last)
+                .forEach(difference -> differences.add(difference.shown(gitOps)));
+        List<String> missing = missing(keys.getFirst(), explanation, differences, revision);
+        if (now && !Chains.isDeleted(last)) {
+            present.trouble(last.object()).ifPresent(answer -> answers.addFirst(answer.chain(gitOps)));
         }
         RunReadings readings = new RunReadings(parts, usages, caller);
-        new MemoryBeforeKill(readings).add(explanation.last().object(), response);
-        if (found.logs()) {
-            lastLines.add(explanation, response);
-        } else if (hasLogs(explanation)) {
-            response.put("logsNote", "You may not read the logs of this pod (get pods/log).");
+        List<WhyMemory> memory = new MemoryBeforeKill(readings).of(last.object());
+        LastLines.Fetched logs = logs(explanation, found.logs());
+        List<WhyResponse.Diagnosis> diagnoses =
+                new RunDiagnoses(explanation, readings).from(Objects.requireNonNullElse(logs.tails(), List.of()));
+        return new WhyResponse(
+                last.object().kind(),
+                last.key().resource(),
+                last.key().namespace(),
+                last.key().name(),
+                last.object().header().uid(),
+                last.exists(),
+                answers,
+                explanation.failedGuard(),
+                explanation.shownPredecessor(),
+                differences,
+                managed,
+                missing,
+                now ? null : revision,
+                memory,
+                logs.tails(),
+                logs.note(),
+                diagnoses);
+    }
+
+    private LastLines.Fetched logs(Explanation explanation, boolean mayRead) {
+        if (!hasLogs(explanation)) {
+            return new LastLines.Fetched(null, "");
         }
-        new RunDiagnoses(explanation, readings).addTo(response);
-        return response;
+        if (!mayRead) {
+            return new LastLines.Fetched(null, "You may not read the logs of this pod (get pods/log).");
+        }
+        return lastLines.fetch(explanation);
     }
 
     /** @param revision that of the question; the largest number for the present */
@@ -133,12 +151,28 @@ public final class WhyRoute implements HistoryRoute {
         }
     }
 
-    /** Those in the chains. A cause that is gone may have been of any resource, which an empty list stands for. */
-    private static List<String> resourcesOf(ObjectNode response, ResourceKey key) {
-        return response.findValuesAsText("note").contains(ChainEnd.Kind.COMPACTED.text)
-                ? List.of()
-                : Stream.concat(Stream.of(key.resource()), response.findValuesAsText("resource").stream())
-                        .toList();
+    /** Returns the notes about dropped history of the resources that the response names. */
+    private List<String> missing(
+            ResourceKey asked, Explanation explanation, List<WhyDifference> differences, long revision) {
+        Set<String> resources = new HashSet<>();
+        resources.add(asked.resource());
+        resources.add(explanation.last().key().resource());
+        differences.forEach(difference -> resources.add(difference.resource()));
+        for (WhyAnswer answer : explanation.answers()) {
+            if (answer.end() == ChainEnd.Kind.COMPACTED) {
+                // A cause that is gone may have been of any resource.
+                return parts.history().space().missing(0, revision, _ -> true);
+            }
+            for (WhyAnswer.Step step : answer.steps()) {
+                if (step.row() != null) {
+                    resources.add(step.row().key().resource());
+                }
+                if (step.span() != null) {
+                    step.span().subjects().forEach(subject -> resources.add(subject.resource()));
+                }
+            }
+        }
+        return parts.history().space().missing(0, revision, resources::contains);
     }
 
     private static boolean hasLogs(Explanation explanation) {

@@ -1,13 +1,13 @@
 package dev.troupe.apicommands.command;
 
-import dev.troupe.protocol.history.BlameLine;
-import dev.troupe.protocol.history.BlameHead;
-import dev.troupe.protocol.history.HistoryJson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.apicommands.history.BlameText;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.HistoryQuery;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.HistoryJson;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -61,7 +61,9 @@ public final class BlameCommand implements Callable<Integer> {
         }
         if (format.isEmpty()) {
             BlameText text = new BlameText(ZoneId.systemDefault());
-            List<BlameLine> blamed = lines.stream().map(line -> HistoryJson.read(line, BlameLine.class)).toList();
+            List<BlameLine> blamed = lines.stream()
+                    .map(line -> HistoryJson.read(line, BlameLine.class))
+                    .toList();
             text.notes(HistoryJson.read(head, BlameHead.class)).forEach(System.err::println);
             BlameText.sources(blamed).forEach(System.err::println);
             text.lines(blamed).forEach(System.out::println);

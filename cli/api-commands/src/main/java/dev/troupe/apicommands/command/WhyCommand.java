@@ -2,14 +2,16 @@ package dev.troupe.apicommands.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.apicommands.history.HistoryClient;
-import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.apicommands.history.WhyText;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.WhyResponse;
 import dev.troupe.protocol.history.moment.Moment;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,12 +62,13 @@ public final class WhyCommand implements Callable<Integer> {
         try (HistoryClient client = new HistoryClient(cluster.credentials())) {
             response = client.document("GET", "why", query);
         }
+        WhyResponse why = HistoryJson.read(response, WhyResponse.class);
         if (moment != null) {
-            System.err.println(moment.understood(response.path("revision").asLong()));
+            System.err.println(moment.understood(Objects.requireNonNullElse(why.revision(), 0L)));
         }
-        HistoryQuery.sayWhatIsMissing(response);
+        why.missing().forEach(System.err::println);
         if (format.isEmpty()) {
-            WhyText.of(response, ZonedDateTime.now(ZoneId.systemDefault())).forEach(System.out::println);
+            WhyText.of(why, ZonedDateTime.now(ZoneId.systemDefault())).forEach(System.out::println);
         } else {
             System.out.println(response.toPrettyString());
         }

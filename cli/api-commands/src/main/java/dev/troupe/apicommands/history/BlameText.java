@@ -1,12 +1,10 @@
 package dev.troupe.apicommands.history;
 
-import dev.troupe.protocol.history.BlameLine;
-import dev.troupe.protocol.history.BlameHead;
-import dev.troupe.protocol.history.BlameAuthor;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.BlameAuthor;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameLine;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer of {@code /troupe/blame} for people:
@@ -97,9 +96,7 @@ public record BlameText(ZoneId zone) {
         BlameAuthor earlier = head.earlierDeleted();
         if (earlier != null) {
             notes.add("an earlier object of this name was deleted " + by(earlier)
-                    + (isCompacted(earlier, head)
-                            ? ""
-                            : "; --at " + earlier.revision() + " shows it"));
+                    + (isCompacted(earlier, head) ? "" : "; --at " + earlier.revision() + " shows it"));
         }
         BlameAuthor end = head.searchEnded();
         if (end != null) {
@@ -121,7 +118,6 @@ public record BlameText(ZoneId zone) {
     }
 
     private String by(BlameAuthor change) {
-        return "by " + user(change.user()) + " at " + time(change.at()) + " (revision "
-                + change.revision() + ')';
+        return "by " + user(change.user()) + " at " + time(change.at()) + " (revision " + change.revision() + ')';
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.SpanSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,51 +23,37 @@ public final class ChangeLine {
 
     private ChangeLine() {}
 
-    /** @param event a line of {@code /troupe/events} */
-    public static String of(JsonNode event) {
-        StringBuilder line = new StringBuilder();
-        line.append(event.path("revision").asLong())
-                .append("  ")
-                .append(event.path("at").asText())
-                .append("  ")
-                .append(event.path("user").asText())
-                .append("  ")
-                .append(event.path("verb").asText())
-                .append("  ")
-                .append(object(event));
-        if (event.has("chaos")) {
-            return TerminalText.line(line + ": " + span(event.path("chaos")));
+    public static String of(HistoryChange event) {
+        String line = event.revision() + "  " + event.at() + "  " + event.user() + "  " + event.verb() + "  "
+                + object(event.resource(), event.namespace(), event.name());
+        if (event.chaos() != null) {
+            return TerminalText.line(line + ": " + span(event.chaos()));
         }
-        List<String> told = new ArrayList<>();
-        event.path("facts").forEach(fact -> told.add(fact.asText()));
-        if (event.get("patch") instanceof ObjectNode patch) {
+        List<String> told = new ArrayList<>(event.facts());
+        if (event.patch() instanceof ObjectNode patch) {
             told.addAll(changes(patch));
         }
         if (told.size() > 1) {
             told.remove(PLAIN);
         }
-        return TerminalText.line(told.isEmpty() ? line.toString() : line + ": " + String.join("; ", told));
+        return TerminalText.line(told.isEmpty() ? line : line + ": " + String.join("; ", told));
     }
 
     /** For a short list of one namespace's changes: {@code job-controller  pods/web: created}. Facts stand for the fields that they tell of. */
-    public static String brief(JsonNode event) {
-        List<String> told = new ArrayList<>();
-        event.path("facts").forEach(fact -> told.add(fact.asText()));
+    public static String brief(HistoryChange event) {
+        List<String> told = new ArrayList<>(event.facts());
         told.removeIf(fact -> fact.matches(PLAIN + "( \\w+)?"));
-        if (told.isEmpty() && event.get("patch") instanceof ObjectNode patch) {
+        if (told.isEmpty() && event.patch() instanceof ObjectNode patch) {
             told.addAll(changes(patch));
         }
-        String user = event.path("user").asText().replaceFirst("^system:(.*:)?", "");
-        String object =
-                event.path("resource").asText() + '/' + event.path("name").asText();
+        String user = event.user().replaceFirst("^system:(.*:)?", "");
+        String object = event.resource() + '/' + event.name();
         return TerminalText.line(user + "  " + object + ": " + String.join("; ", told));
     }
 
-    private static String span(JsonNode span) {
-        String start = span.path("start").asText();
-        String period =
-                span.has("end") ? "from " + start + " to " + span.path("end").asText() : "since " + start;
-        return span.path("text").asText() + " (" + span.path("action").asText() + ", " + period + ')';
+    private static String span(SpanSummary span) {
+        String period = span.end().isEmpty() ? "since " + span.start() : "from " + span.start() + " to " + span.end();
+        return span.text() + " (" + span.action() + ", " + period + ')';
     }
 
     /** An object as {@code deployments.apps/default/web}. */

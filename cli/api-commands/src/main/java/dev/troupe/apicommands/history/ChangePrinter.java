@@ -1,7 +1,7 @@
 package dev.troupe.apicommands.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.HistoryJson;
 import dev.troupe.protocol.history.Origin;
 import java.io.Console;
 import java.io.IOException;
@@ -31,7 +31,12 @@ public final class ChangePrinter {
                 },
                 line -> {
                     told.set(true);
-                    System.out.println(json ? line.toString() : (marks ? mark(line) : "") + ChangeLine.of(line));
+                    if (json) {
+                        System.out.println(line);
+                    } else {
+                        HistoryChange change = HistoryJson.read(line, HistoryChange.class);
+                        System.out.println((marks ? mark(change) : "") + ChangeLine.of(change));
+                    }
                 });
         if (marks && told.get()) {
             System.err.println("* marks changes by people and their tools; --people shows only these");
@@ -39,8 +44,8 @@ public final class ChangePrinter {
         return told.get();
     }
 
-    private static String mark(JsonNode event) {
-        return Json.text(event, "origin").equals(Origin.PERSON.text()) ? "* " : "  ";
+    private static String mark(HistoryChange change) {
+        return change.origin().equals(Origin.PERSON.text()) ? "* " : "  ";
     }
 
     /** Whether a person reads the output. */

@@ -1,12 +1,12 @@
 package dev.troupe.apicommands.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
+import dev.troupe.protocol.history.WhyMemory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The memory of a container before it was killed, as bars of text. */
@@ -17,28 +17,28 @@ final class MemoryChart {
     private MemoryChart() {}
 
     /** @param time formats the time of a reading */
-    static List<String> lines(JsonNode memory, Function<Instant, String> time) {
-        long limit = memory.path("limitBytes").asLong();
-        List<JsonNode> points = memory.path("points").valueStream().toList();
-        long full = points.stream().mapToLong(point -> point.path(1).asLong()).reduce(Math.max(1, limit), Math::max);
+    static List<String> lines(WhyMemory memory, Function<Instant, String> time) {
+        long limit = memory.limitBytes();
+        List<List<Long>> points = Objects.requireNonNullElse(memory.points(), List.of());
+        long full = points.stream().mapToLong(point -> point.get(1)).reduce(Math.max(1, limit), Math::max);
         List<String> lines = new ArrayList<>();
-        lines.add("The memory of container " + Json.text(memory, "container") + " before it was killed ("
+        lines.add("The memory of container " + memory.container() + " before it was killed ("
                 + (limit == 0 ? "no limit" : "limit " + Quantity.ofBytes(limit)) + "):");
-        for (JsonNode point : points) {
-            long bytes = point.path(1).asLong();
+        for (List<Long> point : points) {
+            long bytes = point.get(1);
             int filled = (int) Math.round((double) WIDTH * bytes / full);
             lines.add(String.format(
                     Locale.ROOT,
                     "  %s  %8.1fMi  %s",
-                    time.apply(Instant.ofEpochSecond(point.path(0).asLong())),
+                    time.apply(Instant.ofEpochSecond(point.get(0))),
                     bytes / MIB,
                     "#".repeat(filled) + ".".repeat(WIDTH - filled)));
         }
         if (!points.isEmpty()) {
-            lines.add("  " + time.apply(Instant.parse(Json.text(memory, "killedAt"))) + "      killed");
+            lines.add("  " + time.apply(Instant.parse(memory.killedAt())) + "      killed");
         }
-        if (memory.has("note")) {
-            lines.add("  " + Json.text(memory, "note"));
+        if (!memory.note().isEmpty()) {
+            lines.add("  " + memory.note());
         }
         return lines;
     }

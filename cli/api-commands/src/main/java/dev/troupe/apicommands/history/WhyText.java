@@ -3,6 +3,11 @@ package dev.troupe.apicommands.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.terminal.TerminalText;
+import dev.troupe.protocol.history.SpanSummary;
+import dev.troupe.protocol.history.WhyChain;
+import dev.troupe.protocol.history.WhyDifference;
+import dev.troupe.protocol.history.WhyMemory;
+import dev.troupe.protocol.history.WhyResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -10,7 +15,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The answer of {@code /troupe/why} as lines for people. */
 public final class WhyText {
@@ -31,36 +38,36 @@ public final class WhyText {
     }
 
     /** @param now times are shown in its zone, and those of its day without a date */
-    public static List<String> of(JsonNode response, ZonedDateTime now) {
+    public static List<String> of(WhyResponse response, ZonedDateTime now) {
         WhyText text = new WhyText(now);
-        text.guard(response.path("guard"));
-        if (response.has("managed")) {
-            text.paragraph(Json.text(response, "managed"));
+        text.guard(response.guard());
+        if (!response.managed().isEmpty()) {
+            text.paragraph(response.managed());
         }
-        text.differences(response.path("differences"));
-        response.path("answers").forEach(text::answer);
-        JsonNode predecessor = response.path("predecessor");
-        if (predecessor.isObject()) {
-            text.paragraph("An earlier " + Json.text(response, "kind") + " of this name was deleted at "
-                    + text.time(predecessor) + "; --at "
-                    + predecessor.path("revision").asLong() + " explains that one.");
+        text.differences(response.differences());
+        response.answers().forEach(text::answer);
+        WhyResponse.Predecessor predecessor = response.predecessor();
+        if (predecessor != null) {
+            text.paragraph("An earlier " + response.kind() + " of this name was deleted at "
+                    + text.time(predecessor.at()) + "; --at "
+                    + predecessor.revision() + " explains that one.");
         }
-        for (JsonNode memory : response.path("memory")) {
+        for (WhyMemory memory : response.memory()) {
             List<String> chart = MemoryChart.lines(memory, text::time);
             text.paragraph(chart.getFirst());
             chart.stream().skip(1).forEach(text::add);
         }
-        for (JsonNode diagnosis : response.path("diagnoses")) {
-            text.paragraph("Why container " + Json.text(diagnosis, "container") + " died:");
-            text.add("  " + Json.text(diagnosis, "text"));
+        for (WhyResponse.Diagnosis diagnosis : response.diagnoses()) {
+            text.paragraph("Why container " + diagnosis.container() + " died:");
+            text.add("  " + diagnosis.text());
         }
-        for (JsonNode tail : response.path("logs")) {
+        for (JsonNode tail : Objects.requireNonNullElse(response.logs(), List.<JsonNode>of())) {
             String container = "container " + Json.text(tail, "container");
             text.quote("The threads of " + container + " before it was killed:", tail.path("threads"));
             text.quote("The last lines of " + container + ':', tail.path("lines"));
         }
-        if (response.has("logsNote")) {
-            text.paragraph(Json.text(response, "logsNote"));
+        if (!response.logsNote().isEmpty()) {
+            text.paragraph(response.logsNote());
         }
         return text.lines;
     }
@@ -72,71 +79,69 @@ public final class WhyText {
         }
     }
 
-    private void guard(JsonNode guard) {
-        if (guard.isObject()) {
-            paragraph("A guarded rollout has failed (" + Json.text(guard, "reason") + "):");
-            add("  " + timeBefore(guard) + Json.text(guard, "message"));
+    private void guard(WhyResponse.@Nullable FailedGuard guard) {
+        if (guard != null) {
+            paragraph("A guarded rollout has failed (" + guard.reason() + "):");
+            add("  " + timeBefore(guard.time()) + guard.message());
         }
     }
 
-    private void differences(JsonNode differences) {
+    private void differences(List<WhyDifference> differences) {
         if (!differences.isEmpty()) {
             paragraph("What differs from healthy pods:");
         }
-        for (JsonNode difference : differences) {
-            String time = timeBefore(difference);
-            add("  " + time + Json.text(difference, "text"));
-            if (difference.has("undo")) {
-                add("  " + " ".repeat(time.length()) + "To undo that change: " + Json.text(difference, "undo"));
+        for (WhyDifference difference : differences) {
+            String time = timeBefore(difference.time());
+            add("  " + time + difference.text());
+            if (!difference.undo().isEmpty()) {
+                add("  " + " ".repeat(time.length()) + "To undo that change: " + difference.undo());
             }
         }
     }
 
     /** The column before a sentence; empty if that has no time. */
-    private String timeBefore(JsonNode sentence) {
-        String time = Json.text(sentence, "time");
-        return time.isEmpty() ? "" : time(Instant.parse(time)) + "  ";
+    private String timeBefore(String time) {
+        return time.isEmpty() ? "" : time(time) + "  ";
     }
 
-    private void answer(JsonNode answer) {
-        paragraph(Json.text(answer, "headline") + ':');
-        List<JsonNode> steps = answer.path("steps").valueStream().toList();
-        List<JsonNode> rows = steps.stream().filter(step -> step.has("at")).toList();
+    private void answer(WhyChain answer) {
+        paragraph(answer.headline() + ':');
+        List<WhyChain.Link> steps = answer.steps();
+        List<WhyChain.Link> rows =
+                steps.stream().filter(step -> !step.at().isEmpty()).toList();
         for (int i = 0; i < rows.size(); i++) {
-            add("  " + time(rows.get(i)) + "  " + (i == 0 ? "" : "because ") + text(rows.get(i)));
+            add("  " + time(rows.get(i).at()) + "  " + (i == 0 ? "" : "because ") + text(rows.get(i)));
         }
-        steps.stream().filter(step -> !step.has("at")).forEach(step -> add("  " + timeBefore(step) + text(step)));
-        if (answer.has("note")) {
-            add("  " + Json.text(answer, "note"));
+        steps.stream()
+                .filter(step -> step.at().isEmpty())
+                .forEach(step -> add("  " + timeBefore(step.time()) + text(step)));
+        if (!answer.note().isEmpty()) {
+            add("  " + answer.note());
         }
     }
 
     /** With the end of a fault, or the time of a late report. */
-    private String text(JsonNode step) {
-        String text = Json.text(step, "text");
-        JsonNode span = step.path("chaos");
-        if (span.has("seen")) {
-            return text + " (until at least " + time(instant(span, "seen")) + ')';
+    private String text(WhyChain.Link step) {
+        SpanSummary span = step.chaos();
+        if (span != null && !span.seen().isEmpty()) {
+            return step.text() + " (until at least " + time(span.seen()) + ')';
         }
-        if (isLater(span, "end", "start")) {
-            return text + " (until " + time(instant(span, "end")) + ')';
+        if (span != null && isLater(span.end(), span.start())) {
+            return step.text() + " (until " + time(span.end()) + ')';
         }
-        return isLater(step, "reportedAt", "at")
-                ? text + " (reported at " + time(instant(step, "reportedAt")) + ')'
-                : text;
+        if (isLater(step.reportedAt(), step.at())) {
+            return step.text() + " (reported at " + time(step.reportedAt()) + ')';
+        }
+        return step.text();
     }
 
-    private static boolean isLater(JsonNode object, String field, String other) {
-        return object.has(field)
-                && instant(object, field).isAfter(instant(object, other).plus(NOTICEABLE));
+    private static boolean isLater(String time, String other) {
+        return !time.isEmpty()
+                && Instant.parse(time).isAfter(Instant.parse(other).plus(NOTICEABLE));
     }
 
-    private static Instant instant(JsonNode object, String field) {
-        return Instant.parse(Json.text(object, field));
-    }
-
-    private String time(JsonNode row) {
-        return time(instant(row, "at"));
+    private String time(String time) {
+        return time(Instant.parse(time));
     }
 
     private String time(Instant time) {

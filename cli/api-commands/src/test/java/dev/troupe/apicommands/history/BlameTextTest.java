@@ -1,11 +1,11 @@
 package dev.troupe.apicommands.history;
 
-import dev.troupe.protocol.history.BlameLine;
-import dev.troupe.protocol.history.BlameHead;
-import dev.troupe.protocol.history.HistoryJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import dev.troupe.protocol.history.BlameHead;
+import dev.troupe.protocol.history.BlameLine;
+import dev.troupe.protocol.history.HistoryJson;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,10 @@ class BlameTextTest {
                  {"revision":120,"at":"2026-12-01T11:00:00.5Z","user":"ann","text":"  replicas: 3","before":2},
                  {"revision":121,"at":"2026-12-01T11:00:01Z","user":"system:serviceaccount:kube-system:job-controller",
                   "text":"  note: \\u001b","before":""}]""";
-        assertThat(text.lines(Json.read(lines).valueStream().map(line -> HistoryJson.read(line, BlameLine.class)).toList()))
+        assertThat(text.lines(Json.read(lines)
+                        .valueStream()
+                        .map(line -> HistoryJson.read(line, BlameLine.class))
+                        .toList()))
                 .containsExactly(
                         " ^9  2026-12-01 11:00:00  or earlier        | spec:",
                         "120  2026-12-01 12:00:00  ann               |   replicas: 3  # was 2",
@@ -48,7 +51,6 @@ class BlameTextTest {
         String head = "{\"searchEnded\":{\"revision\":7,\"reason\":\"%s\"}}";
         assertThat(text.notes(head(head.formatted("compacted"))).getLast())
                 .endsWith("older history has been compacted");
-        assertThat(text.notes(head(head.formatted("timeout"))).getLast())
-                .endsWith("the search ended there (timeout)");
+        assertThat(text.notes(head(head.formatted("timeout"))).getLast()).endsWith("the search ended there (timeout)");
     }
 }

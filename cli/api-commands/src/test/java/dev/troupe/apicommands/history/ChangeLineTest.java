@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.history.HistoryChange;
+import dev.troupe.protocol.history.HistoryJson;
 import org.junit.jupiter.api.Test;
 
 class ChangeLineTest {
 
+    private static HistoryChange change(String json) {
+        return HistoryJson.read(Json.read(json), HistoryChange.class);
+    }
+
     @Test
     void saysWhoDidWhatToWhichObjectAndWhatChanged() {
-        assertThat(ChangeLine.of(Json.read("""
+        assertThat(ChangeLine.of(change("""
                 {"revision":17,"at":"2026-11-25T15:00:00Z","user":"ann","groups":[],"verb":"patch","type":"UPDATED",
                  "resource":"deployments.apps","namespace":"default","name":"web","uid":"u",
                  "facts":["replicas 1 → 3"],
@@ -22,7 +28,7 @@ class ChangeLineTest {
 
     @Test
     void namesTheFaultInAnEventOfAChaosRun() {
-        assertThat(ChangeLine.of(Json.read("""
+        assertThat(ChangeLine.of(change("""
                 {"revision":1,"at":"T3","user":"u","verb":"update","resource":"events","namespace":"default","name":"e",
                  "facts":["updated"],"chaos":{"text":"chaos paused node-2","action":"pause-node","start":"T1","end":"T2"}}""")))
                 .isEqualTo("1  T3  u  update  events/default/e: chaos paused node-2 (pause-node, from T1 to T2)");
@@ -30,10 +36,9 @@ class ChangeLineTest {
 
     @Test
     void aClusterScopedObjectHasNoNamespace() {
-        assertThat(ChangeLine.of(Json.read("""
+        assertThat(ChangeLine.of(change("""
                 {"revision":1,"at":"2026-11-25T15:00:00Z","user":"ann","verb":"create","resource":"nodes",
-                 "namespace":"","name":"node-1","facts":["created"]}""")))
-                .isEqualTo("1  2026-11-25T15:00:00Z  ann  create  nodes/node-1: created");
+                 "namespace":"","name":"node-1","facts":["created"]}"""))).isEqualTo("1  2026-11-25T15:00:00Z  ann  create  nodes/node-1: created");
     }
 
     @Test
@@ -55,10 +60,10 @@ class ChangeLineTest {
 
     @Test
     void thatItWasUpdatedIsSaidOnlyWhereNothingElseIs() {
-        assertThat(ChangeLine.of(Json.read("""
+        assertThat(ChangeLine.of(change("""
                 {"revision":1,"at":"now","user":"ann","verb":"update","resource":"nodes","namespace":"","name":"n",
                  "facts":["updated"],"patch":{"spec":{"unschedulable":true}}}"""))).endsWith("nodes/n: spec.unschedulable=true");
-        assertThat(ChangeLine.of(Json.read("""
+        assertThat(ChangeLine.of(change("""
                 {"revision":1,"at":"now","user":"ann","verb":"update","resource":"nodes","namespace":"","name":"n",
                  "facts":["updated"],"patch":{}}"""))).endsWith("nodes/n: updated");
     }

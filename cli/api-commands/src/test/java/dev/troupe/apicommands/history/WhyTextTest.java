@@ -3,6 +3,8 @@ package dev.troupe.apicommands.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import dev.troupe.protocol.history.HistoryJson;
+import dev.troupe.protocol.history.WhyResponse;
 import java.time.ZonedDateTime;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,9 @@ final class WhyTextTest {
                   {"text": "chaos paused", "time": "2026-12-01T10:01:00Z",
                    "chaos": {"start": "2026-12-01T10:01:00Z", "seen": "2026-12-01T10:01:30Z"}}]}]}""";
 
-        assertThat(WhyText.of(Json.read(response), ZonedDateTime.parse("2026-12-01T11:00:00Z")))
+        assertThat(WhyText.of(
+                        HistoryJson.read(Json.read(response), WhyResponse.class),
+                        ZonedDateTime.parse("2026-12-01T11:00:00Z")))
                 .containsExactly(
                         "Restarted:",
                         "  10:00:05  it exited (reported at 10:00:31)",
@@ -34,7 +38,9 @@ final class WhyTextTest {
                  "differences": [{"text": "A key.", "time": "2026-12-01T10:12:01.5Z", "undo": "troupe undo x"}, {"text": "A node."}],
                  "guard": {"reason": "Undone", "message": "Pods crashed.", "time": "2026-12-01T10:15:00Z"}}""";
 
-        assertThat(WhyText.of(Json.read(response), ZonedDateTime.parse("2026-12-01T11:00:00Z")))
+        assertThat(WhyText.of(
+                        HistoryJson.read(Json.read(response), WhyResponse.class),
+                        ZonedDateTime.parse("2026-12-01T11:00:00Z")))
                 .containsExactly(
                         "A guarded rollout has failed (Undone):",
                         "  10:15:00  Pods crashed.",

@@ -1,7 +1,7 @@
 package dev.troupe.protocol.history;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The author and the time of a change that {@link BlameHead} names.

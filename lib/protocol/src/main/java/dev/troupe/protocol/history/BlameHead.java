@@ -1,8 +1,8 @@
 package dev.troupe.protocol.history;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first line of {@code /troupe/blame}, which describes the object as a whole.

@@ -1,8 +1,8 @@
 package dev.troupe.protocol.history;
 
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A line of {@code /troupe/blame}: one line of the object's YAML, and the change that set it.
