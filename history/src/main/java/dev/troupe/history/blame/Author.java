@@ -1,10 +1,11 @@
 package dev.troupe.history.blame;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.protocol.history.BlameLine;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who made a change, and when.
@@ -22,10 +23,9 @@ record Author(long revision, Instant at, String user, boolean orEarlier) {
     }
 
     /** Names no user unless it is known that the user has set the line. */
-    ObjectNode json() {
-        ObjectNode json = Json.object().put("revision", revision).put("at", at.toString());
-        return orEarlier
-                ? json.put("orEarlier", true)
-                : json.put("user", user).put("origin", Origin.of(user).text());
+    BlameLine line(String path, String text, @Nullable JsonNode before, @Nullable JsonNode value) {
+        String shownUser = orEarlier ? null : user;
+        String origin = orEarlier ? null : Origin.of(user).text();
+        return new BlameLine(revision, at.toString(), orEarlier, shownUser, origin, path, text, before, value, "");
     }
 }
