@@ -310,4 +310,17 @@ class VolumeBackupControllerTest extends BackedUpVolume {
         await().until(() -> !events.messages("UnknownValue").isEmpty());
         awaitLive("UNKNOWN c1");
     }
+
+    @Test
+    void aRestoredVolumeIsInDoubtAlsoBesideAnUnknownCopy() throws IOException {
+        var copy = VolumeCopy.draft("later-1-a", Purpose.SNAPSHOT, "c1", "pv", "default/db", VolumeForm.DIRECTORY);
+        copy.withObject("/spec").put("purpose", "Later");
+        cluster.put(copy);
+        startFromBackup();
+        await().until(() -> !cluster.existing(VOLUME)
+                .metadata()
+                .annotation(VolumeHome.IN_DOUBT)
+                .isEmpty());
+        assertThat(live()).map(VolumeCopy::purpose).containsExactlyInAnyOrder(Purpose.BACKUP, Purpose.UNKNOWN);
+    }
 }
