@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Reads the history's JSON into the records from which it was written. The writer may be of another release, so unknown fields
- * are ignored, and a text or a list that is absent is read as empty.
+ * are ignored, and a text or a list that is absent is read as empty. That also holds for a component that the writer leaves
+ * null. If a reader must tell absent from empty, the component needs {@code @JsonSetter(nulls = Nulls.SET)}.
  */
 public final class HistoryJson {
     private static final ObjectMapper MAPPER = Json.mapper().copy();
