@@ -86,7 +86,7 @@ final class TroupeProgram {
             if (tar.onExit().join().exitValue() != 0 || !failure.isEmpty()) {
                 String said = Files.readString(errors).lines().findFirst().orElse(failure);
                 throw new ClusterException("cannot unpack Troupe to " + directory + ": " + said
-                        + ". It needs 700 MB there; troupe.test.home names another directory.");
+                        + ". It needs 900 MB there; troupe.test.home names another directory.");
             }
         } finally {
             Files.delete(errors);

@@ -27,7 +27,8 @@ public final class VolumeCopyMetrics {
         if (all.isEmpty()) {
             return List.of();
         }
-        List<VolumeCopy> following = all.stream().filter(VolumeCopy::hasInterval).toList();
+        List<VolumeCopy> following =
+                all.stream().filter(VolumeCopy::hasInterval).toList();
         return List.of(
                 gauge(
                         "copy_content_timestamp_seconds",
