@@ -25,7 +25,7 @@ class PlacementOfMovesTest {
             "\n      affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution:"
                     + " [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}";
 
-    private final PlannedCluster cluster = new PlannedCluster();
+    private final PlannedCluster cluster = new PlannedCluster(/* nodes= */ 0);
 
     @BeforeEach
     void start() {

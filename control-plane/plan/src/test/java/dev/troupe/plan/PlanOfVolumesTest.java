@@ -14,9 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A drain with the real evictions, scheduler and controllers. Only the nodes a and b can copy volumes. */
+/** A drain with the real evictions, scheduler and controllers. The cluster has the nodes a and b. */
 class PlanOfVolumesTest {
-    private final PlannedCluster cluster = new PlannedCluster();
+    private final PlannedCluster cluster = new PlannedCluster(/* nodes= */ 0);
 
     @AfterEach
     void close() {

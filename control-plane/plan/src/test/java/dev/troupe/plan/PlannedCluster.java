@@ -19,6 +19,7 @@ import dev.troupe.plan.copy.CopyLimits;
 import dev.troupe.plan.copy.CopyParts;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteOptions;
@@ -36,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A cluster of three nodes for plans. It is a copy itself, so its objects are those that real controllers have made. */
+/** A cluster for plans, of three nodes by default. It is a copy itself, so its objects are those that real controllers have made. */
 final class PlannedCluster implements AutoCloseable {
     static final UserInfo ADMIN = new UserInfo("admin", List.of(UserInfo.MASTERS));
 
@@ -48,6 +49,10 @@ final class PlannedCluster implements AutoCloseable {
     private final Authorizer authorizer;
 
     PlannedCluster() {
+        this(3);
+    }
+
+    PlannedCluster(int nodes) {
         InMemoryCluster empty = new InMemoryCluster(InstantSource.system());
         objects(
                         "{apiVersion: networking.k8s.io/v1, kind: ServiceCIDR, metadata: {name: kubernetes}, spec: {cidrs: [%s]}}"
@@ -59,7 +64,7 @@ final class PlannedCluster implements AutoCloseable {
         this.cluster = new ClusterCopy(parts(empty, Kinds.builtIn(), nobody, InstantSource.system()), LIMITS);
         this.authorizer = new Authorizer(Set.of(UserInfo.MASTERS), cluster.feed(), new RbacIndex(cluster.feed()));
         create("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
-        for (int i = 1; i <= 3; i++) {
+        for (int i = 1; i <= nodes; i++) {
             create("""
                     apiVersion: v1
                     kind: Node
@@ -67,9 +72,9 @@ final class PlannedCluster implements AutoCloseable {
                     status:
                       allocatable: {cpu: "4", memory: 8Gi, pods: "110"}
                       nodeInfo: {kubeletVersion: v1.36.0+troupe}
-                      declaredFeatures: [RestartAllContainersOnContainerExits]
+                      declaredFeatures: %2$s
                       conditions: [{type: Ready, status: "True"}]
-                    """.formatted(i));
+                    """.formatted(i, ClusterVersion.NODE_FEATURES));
         }
     }
 
