@@ -7,6 +7,7 @@ package dev.troupe.api;
 public final class Resources {
     public static final String API_SERVICES = "apiservices.apiregistration.k8s.io";
     public static final String BGP_PEERS = "bgppeers.troupe.dev";
+    public static final String CLUSTER_TRUST_BUNDLES = "clustertrustbundles.certificates.k8s.io";
     public static final String CUSTOM_RESOURCE_DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
     public static final String CERTIFICATE_SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
     public static final String CLUSTER_ROLES = "clusterroles.rbac.authorization.k8s.io";
@@ -40,6 +41,7 @@ public final class Resources {
     public static final String NODES = "nodes";
     public static final String PERSISTENT_VOLUME_CLAIMS = "persistentvolumeclaims";
     public static final String PERSISTENT_VOLUMES = "persistentvolumes";
+    public static final String POD_CERTIFICATE_REQUESTS = "podcertificaterequests.certificates.k8s.io";
     public static final String VOLUME_ATTRIBUTES_CLASSES = "volumeattributesclasses.storage.k8s.io";
     public static final String STORAGE_CLASSES = "storageclasses.storage.k8s.io";
     public static final String REGISTRY_IMAGES = "registryimages.troupe.dev";

@@ -12,7 +12,9 @@ public enum ClusterFeature {
     /** Load balancers at the node's own addresses. */
     NODE_ADDRESSES(5),
     /** Days in the time of an exclusive pod. An older node never stops such a pod. */
-    STOP_AFTER_DAYS(5);
+    STOP_AFTER_DAYS(5),
+    /** The kinds and fields that Kubernetes 1.37 has enabled. */
+    KUBERNETES_1_37(6);
 
     private final int since;
 

@@ -50,7 +50,22 @@ public record ClusterVersion(int number) {
      * or may have been upgraded since.
      */
     public static boolean isRetired(NodeView node) {
-        return node.status().kubeletVersion().endsWith("-troupe") && !of(node).has(ClusterFeature.BASE);
+        return runsTroupe(node) && !of(node).has(ClusterFeature.BASE);
+    }
+
+    /**
+     * Returns the sorted names of the Nodes whose Troupe lacks a feature, also if their machines are away. A Node that Troupe has
+     * never reported is not among them.
+     */
+    public static List<String> nodesWithout(ClusterFeature feature, Stream<NodeView> nodes) {
+        return nodes.filter(node -> runsTroupe(node) && !of(node).has(feature))
+                .map(node -> node.metadata().name())
+                .sorted()
+                .toList();
+    }
+
+    private static boolean runsTroupe(NodeView node) {
+        return node.status().kubeletVersion().endsWith("-troupe");
     }
 
     /** What all of them can do. */
