@@ -14,6 +14,7 @@ import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.LoopbackNode;
 import dev.troupe.cli.preflight.Preflight;
 import dev.troupe.cli.testhost.TestHost;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.persistence.database.EmbeddedPostgres;
@@ -76,7 +77,7 @@ public final class TrainClientCommand implements Callable<Integer> {
         Pki pki = Pki.open(folder, List.of(), List.of(), Instant.now());
         Kubeconfig.write(folder.resolve("kubeconfig"), "train", server, pki);
         NodeIdentity.open(folder, pki.authority(), "train", List.of(), NodeIdentity.Role.CONTROL, Instant.now());
-        LoopbackNode.writeWorker(ClusterDirectory.of(folder), "worker", 2, pki, LoopbackNode.freePort());
+        LoopbackNode.writeWorker(ClusterDirectory.of(folder), "worker", 2, pki, UnusedPorts.choose());
         ClusterState.NodeState node = new ClusterState.NodeState("train", "127.0.0.1", 1, false);
         JsonMapper mapper = new JsonMapper();
         String state = mapper.writeValueAsString(

@@ -6,6 +6,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LoopbackNode;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.nodeprocess.NodeServer;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
@@ -55,7 +56,7 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Path pki = directory.resolve("pki");
         Pki identities = Pki.open(pki, List.of("127.0.0.1"), List.of("train"), Instant.now());
-        int port = LoopbackNode.freePort();
+        int port = UnusedPorts.choose();
         Path worker = LoopbackNode.writeWorker(ClusterDirectory.of(directory), WORKER, 3, identities, port);
         NodeServer node = start(
                 1, identities, Map.of("troupe.api.port", port, "troupe.simulated-workers", List.of(worker.toString())));

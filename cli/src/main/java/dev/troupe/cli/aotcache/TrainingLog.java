@@ -1,6 +1,7 @@
 package dev.troupe.cli.aotcache;
 
 import dev.troupe.api.Failures;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.TimeoutScale;
@@ -14,8 +15,6 @@ import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,17 +68,15 @@ record TrainingLog(LogPosition flushed) implements LogListener {
     }
 
     private static ReplicationSettings settings(String name, Path directory, Path certificates) throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new ReplicationSettings(
-                    name,
-                    HOST,
-                    free.getLocalPort(),
-                    directory.resolve(name),
-                    certificates,
-                    List.of(),
-                    0,
-                    new TimeoutScale(1));
-        }
+        return new ReplicationSettings(
+                name,
+                HOST,
+                UnusedPorts.choose(),
+                directory.resolve(name),
+                certificates,
+                List.of(),
+                0,
+                new TimeoutScale(1));
     }
 
     /** Starts the last of these members. */

@@ -5,8 +5,6 @@ import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.pki.Pki;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -63,13 +61,6 @@ public final class LoopbackNode {
         settings.putAll(NodeConfiguration.SHARED_DISK);
         settings.put("troupe.fork", true); // simulates volumes too, because a user cannot mount them
         NodeConfiguration.write(file, settings);
-    }
-
-    /** A port for the API that is free now. Workers must know it before the control node starts. */
-    public static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.ofLiteral(ADDRESS))) {
-            return free.getLocalPort();
-        }
     }
 
     private static Map<String, Object> prepare(

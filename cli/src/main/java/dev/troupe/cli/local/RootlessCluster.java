@@ -7,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.ThisUser;
@@ -142,7 +143,7 @@ public final class RootlessCluster {
         try {
             ClusterDirectory.close(root);
             NodeConfiguration.write(
-                    settingsFile, Map.of(API_PORT, LoopbackNode.freePort(), WORKERS, workerFiles(count)));
+                    settingsFile, Map.of(API_PORT, UnusedPorts.chooseAmongMany(), WORKERS, workerFiles(count)));
         } catch (UncheckedIOException e) {
             throw new IOException("cannot create " + root + "; name a directory of yours with --dir", e.getCause());
         }

@@ -3,13 +3,12 @@ package dev.troupe.persistence.database;
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.ProcessLog;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.ElasticDeadline;
 import dev.troupe.host.process.ProcessExit;
 import dev.troupe.host.process.Programs;
 import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -289,17 +288,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
         Path file = settings.directory().resolve("port");
         String last = Files.exists(file) ? Files.readString(file).strip() : "";
         int wanted = last.matches("\\d+") ? Integer.parseInt(last) : 0;
-        int port;
-        try (ServerSocket probe = new ServerSocket(wanted, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            port = probe.getLocalPort();
-        } catch (IOException taken) {
-            try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-                port = probe.getLocalPort();
-            }
+        if (wanted != 0 && UnusedPorts.isFree(wanted)) {
+            return wanted;
         }
-        if (port != wanted) {
-            DurableFiles.write(file, DurableFiles.Access.READABLE, Integer.toString(port));
-        }
+        int port = UnusedPorts.choose();
+        DurableFiles.write(file, DurableFiles.Access.READABLE, Integer.toString(port));
         return port;
     }
 

@@ -3,9 +3,8 @@ package dev.troupe.persistence.database;
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.network.UnusedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -124,10 +123,7 @@ final class MajorUpgrade {
 
     /** Starts a server at a port that no client knows, with options that all versions have. */
     private Connection start(Path home, Path folder, String password, String more) throws IOException, SQLException {
-        int port;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            port = probe.getLocalPort();
-        }
+        int port = UnusedPorts.choose();
         PostmasterFile.deleteIfOfAnotherProcess(folder);
         String options = "-p " + port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c autovacuum=off"
                 + " -c wal_level=minimal -c max_wal_senders=0 -c shared_buffers=" + settings.sharedBuffersMib() + "MB"
