@@ -23,6 +23,7 @@ import dev.troupe.controllermanager.KindRegistry;
 import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.controllermanager.SingletonTable;
 import dev.troupe.engine.ResourceStrategy;
+import dev.troupe.engine.UpgradeGate;
 import dev.troupe.nodeprocess.network.ServiceProxyWiring;
 import dev.troupe.nodeprocess.settings.FollowedNetwork;
 import dev.troupe.nodeprocess.settings.NodeConfig;
@@ -125,6 +126,7 @@ public record ObjectLayer(
                 system,
                 kinds,
                 strategiesOf(config, feed, context, access),
+                UpgradeGate.of(feed),
                 controllersOf(system, kinds, metrics, adapters),
                 context::join,
                 persistence.journal(),

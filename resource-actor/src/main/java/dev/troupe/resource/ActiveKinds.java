@@ -5,6 +5,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.engine.CustomStrategy;
 import dev.troupe.engine.ObjectEngine;
 import dev.troupe.engine.ResourceStrategy;
+import dev.troupe.engine.UpgradeGate;
 import dev.troupe.protocol.controller.Controller;
 import java.util.Map;
 import java.util.UUID;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ActiveKinds {
     private final Kinds kinds;
     private final Map<String, ResourceStrategy> rules;
+    private final UpgradeGate gate;
     private final Map<String, Controller> controllers;
     private final Supplier<Controller.Context> controllerContext;
     private final Map<String, ActiveKind> created = new ConcurrentHashMap<>();
@@ -23,10 +25,12 @@ final class ActiveKinds {
     ActiveKinds(
             Kinds kinds,
             Map<String, ResourceStrategy> rules,
+            UpgradeGate gate,
             Map<String, Controller> controllers,
             Supplier<Controller.Context> controllerContext) {
         this.kinds = kinds;
         this.rules = rules;
+        this.gate = gate;
         this.controllers = controllers;
         this.controllerContext = controllerContext;
     }
@@ -53,8 +57,8 @@ final class ActiveKinds {
         ResourceStrategy strategy = definition.isCustom()
                 ? new CustomStrategy(definition)
                 : rules.getOrDefault(resource, ResourceStrategy.PASSIVE);
-        ObjectEngine engine =
-                new ObjectEngine(definition, strategy, () -> UUID.randomUUID().toString());
+        ObjectEngine engine = new ObjectEngine(
+                definition, strategy, gate, () -> UUID.randomUUID().toString());
         return new ActiveKind(definition, engine, controllers.get(resource), controllerContext);
     }
 }

@@ -26,14 +26,21 @@ final class ObjectCreation {
     private final KindDefinition kind;
     private final ResourceStrategy strategy;
     private final ObjectFormat format;
+    private final UpgradeGate gate;
     private final Patching patching;
     private final FieldOwners owners;
     private final Supplier<String> uids;
 
-    ObjectCreation(KindDefinition kind, ResourceStrategy strategy, ObjectFormat format, Supplier<String> uids) {
+    ObjectCreation(
+            KindDefinition kind,
+            ResourceStrategy strategy,
+            ObjectFormat format,
+            UpgradeGate gate,
+            Supplier<String> uids) {
         this.kind = kind;
         this.strategy = strategy;
         this.format = format;
+        this.gate = gate;
         this.patching = new Patching(kind, format, OwnerVersions.ALIKE);
         this.owners = new FieldOwners(format.schema(), OwnerVersions.ALIKE);
         this.uids = uids;
@@ -97,7 +104,8 @@ final class ObjectCreation {
         ObjectMetaFields.initialize(object, uid, attempt.now(), strategy.countsGenerations());
         strategy.prepareCreate(object, attempt.now());
         strategy.recordCreator(object, attempt.options().caller());
-        List<String> dropped = GatedFields.drop(kind, null, object);
+        List<String> dropped =
+                Warnings.join(GatedFields.drop(kind, null, object), gate.drop(kind, attempt.key(), null, object));
         format.complete(object);
         if (kind.isInOtherVersion(object) && kind.subresource(STATUS) != null) {
             object.remove(STATUS); // its default is that of the storage version

@@ -59,6 +59,8 @@ class ITUpgrade {
             }
             assertThat(upgrade.nodes()).allMatch(node -> cluster.node(node).runsInstalledProgram());
             assertThat(kubectl.run("get", "pods", "-o", "jsonpath=" + PODS)).isEqualTo(pods);
+            NewerApiChecks newerApi = new NewerApiChecks(cluster.kubeconfig());
+            newerApi.areAcceptedAndHoldARollback();
 
             cluster.node("node-2").stop();
             before.run("node", "start", "node-2");
@@ -67,6 +69,7 @@ class ITUpgrade {
                             .attempt("upgrade", "finish")
                             .err())
                     .contains("the upgrade is not complete: these nodes do not run the installed version: node-2");
+            newerApi.waitFor("node-2");
             kubectl.run("scale", "deployment/pages", "--replicas=6");
             kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
             movesAVolumeBetweenVersions(kubectl, new CommandLineOfTroupe(directory));

@@ -55,7 +55,7 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
         }
     }
 
-    private static RestResponse accepted(RestResponse response, String server) throws IOException {
+    static RestResponse accepted(RestResponse response, String server) throws IOException {
         if (response.ok()) {
             return response;
         }
@@ -124,6 +124,13 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
             }
         }
         return claims;
+    }
+
+    @Override
+    public List<String> newerObjects() throws IOException {
+        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+            return NewerObjects.find(api);
+        }
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
 import dev.troupe.protocol.node.UpgradeStatus.Job;
 import dev.troupe.protocol.node.UpgradeStatus.Phase;
-import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,11 +44,18 @@ public final class RollingUpgrade {
     /** The package of each node that has passed the survey. */
     private final Map<String, PackageFile> chosen = new HashMap<>();
 
-    private boolean ignoresPool;
+    private final RollbackChecks rollbackChecks;
 
-    /** @param request what all nodes do; each gets it with the digest of its own package */
+    /**
+     * @param request what all nodes do; each gets it with the digest of its own package
+     * @param accepted what may stop working after a rollback
+     */
     public RollingUpgrade(
-            UpgradeNodes cluster, List<PackageFile> files, UpgradeRequest request, UpgradeProgress progress) {
+            UpgradeNodes cluster,
+            List<PackageFile> files,
+            UpgradeRequest request,
+            Set<RollbackLoss> accepted,
+            UpgradeProgress progress) {
         this.cluster = cluster;
         this.files = files;
         this.request = request;
@@ -58,12 +64,7 @@ public final class RollingUpgrade {
         Duration timeout = Duration.ofSeconds(request.timeoutSeconds());
         this.stepTimeout = Collections.min(List.of(TIMEOUT, timeout));
         this.longestRestart = timeout.multipliedBy(2).plus(TIMEOUT); // there and back
-    }
-
-    /** Lets a rollback go on although the older version cannot mount some volumes. */
-    public RollingUpgrade ignoringPool(boolean ignores) {
-        ignoresPool = ignores;
-        return this;
+        this.rollbackChecks = new RollbackChecks(cluster, accepted, progress, stepTimeout);
     }
 
     /**
@@ -177,7 +178,9 @@ public final class RollingUpgrade {
         if (!status.obstacle().isEmpty()) {
             throw new IOException(name + " cannot take a package: " + status.obstacle());
         }
-        requireReadableVolumes(name, status);
+        if (request.rollback()) {
+            rollbackChecks.require(node, status);
+        }
     }
 
     /**
@@ -225,19 +228,6 @@ public final class RollingUpgrade {
         }
     }
 
-    private void requireReadableVolumes(String node, UpgradeStatus status) throws IOException {
-        if (!request.rollback() || !status.previousLacksPool() || ignoresPool) {
-            return;
-        }
-        List<String> claims = progress.await(stepTimeout, () -> cluster.claimsInPool(node));
-        if (!claims.isEmpty()) {
-            throw new IOException(node + " would go back to " + status.previousVersion()
-                    + ", which cannot mount the volumes of these claims in its pool: " + String.join(", ", claims)
-                    + ". Annotate them with " + VolumeHome.POOL + "=false, stop all their pods, and start them again."
-                    + " With --ignore-pool the node goes back anyway");
-        }
-    }
-
     private UpgradeStatus status(String node) throws IOException {
         try {
             return cluster.status(node);
@@ -260,7 +250,9 @@ public final class RollingUpgrade {
         } else {
             if (!status.busy()) {
                 awaitWell(node);
-                requireReadableVolumes(node.name(), status); // one may have entered the pool since the survey
+                if (request.rollback()) {
+                    rollbackChecks.require(node, status); // the cluster may have changed since the survey
+                }
                 progress.say(label + (request.rollback() ? "going back" : "sending the package"));
                 status = cluster.begin(
                         node.name(),

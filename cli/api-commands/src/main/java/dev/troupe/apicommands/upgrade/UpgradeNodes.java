@@ -41,6 +41,9 @@ public interface UpgradeNodes {
     /** The claims, as {@code NAMESPACE/NAME}, whose volumes lie in the node's Btrfs pool, or are entering or leaving it. */
     List<String> claimsInPool(String node) throws IOException;
 
+    /** The objects that older releases do not understand, each with the fields that they would ignore. */
+    List<String> newerObjects() throws IOException;
+
     UpgradeStatus status(String node) throws IOException;
 
     /** Begins a job. The file is not sent for a rollback. */

@@ -35,7 +35,7 @@ class RollingUpgradeTest {
 
     private final Cluster cluster = new Cluster();
     private List<PackageFile> files = List.of(new PackageFile(Path.of("new.deb"), PackageFormat.DEB, DIGEST));
-    private boolean ignoresPool;
+    private Set<RollbackLoss> accepted = Set.of();
 
     private void run(boolean rollback, String... nodes) throws IOException {
         ManualClock clock = new ManualClock();
@@ -43,8 +43,8 @@ class RollingUpgradeTest {
                         cluster,
                         files,
                         new UpgradeRequest(DIGEST, rollback, false, 60),
+                        accepted,
                         new UpgradeProgress(_ -> {}, clock, clock::advance))
-                .ignoringPool(ignoresPool)
                 .run(List.of(nodes));
     }
 
@@ -98,7 +98,35 @@ class RollingUpgradeTest {
         cluster.previousVersion = version;
         cluster.pooled = Map.of("c1", List.of("shop/data"));
         run(false);
-        ignoresPool = insists;
+        accepted = insists ? Set.of(RollbackLoss.POOL) : Set.of();
+        run(true);
+        assertThat(cluster.upgraded).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2.0, a", "0.3.0, c1"})
+    void objectsThatNeedThisReleaseAreNamedBeforeAnyNodeGoesBack(String version, String node) throws IOException {
+        cluster.previousVersion = version;
+        cluster.newer = List.of("ClusterTrustBundle partners", "HorizontalPodAutoscaler shop/web (spec.minReplicas)");
+        run(false);
+        accepted = Set.of(RollbackLoss.POOL);
+
+        assertThatThrownBy(() -> run(true, node))
+                .hasMessageContainingAll(
+                        node + " would go back to " + version + ", but these objects need 0.4.0:",
+                        "  ClusterTrustBundle partners\n  HorizontalPodAutoscaler shop/web (spec.minReplicas)\n",
+                        "Nothing was changed");
+        assertThat(cluster.upgraded).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4.0, false", "0.3.0, true"})
+    void goesBackWithNewerObjectsIfTheVersionKnowsThemOrTheUserInsists(String version, boolean insists)
+            throws IOException {
+        cluster.previousVersion = version;
+        cluster.newer = List.of("ClusterTrustBundle partners");
+        run(false);
+        accepted = insists ? Set.of(RollbackLoss.NEWER_OBJECTS) : Set.of();
         run(true);
         assertThat(cluster.upgraded).isEmpty();
     }
@@ -193,6 +221,7 @@ class RollingUpgradeTest {
         String away = "";
         String previousVersion = "0.3.0";
         Map<String, List<String>> pooled = Map.of();
+        List<String> newer = List.of();
         int tolerated = 1;
         private int silentAnswers;
 
@@ -253,6 +282,11 @@ class RollingUpgradeTest {
         @Override
         public List<String> claimsInPool(String node) {
             return pooled.getOrDefault(node, List.of());
+        }
+
+        @Override
+        public List<String> newerObjects() {
+            return newer;
         }
 
         @Override

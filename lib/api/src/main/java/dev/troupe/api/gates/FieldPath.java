@@ -3,6 +3,7 @@ package dev.troupe.api.gates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -33,20 +34,25 @@ record FieldPath(List<Step> steps) {
     }
 
     boolean isIn(JsonNode object) {
-        return isIn(object, 0);
+        return hasValue(object, _ -> true);
     }
 
-    private boolean isIn(JsonNode node, int at) {
+    /** Whether the field occurs with a value that passes the test. */
+    boolean hasValue(JsonNode object, Predicate<JsonNode> test) {
+        return hasValue(object, test, 0);
+    }
+
+    private boolean hasValue(JsonNode node, Predicate<JsonNode> test, int at) {
         Step step = steps.get(at);
         JsonNode value = node.path(step.field());
         if (at == steps.size() - 1) {
-            return !value.isMissingNode();
+            return !value.isMissingNode() && test.test(value);
         }
         if (!step.each()) {
-            return isIn(value, at + 1);
+            return hasValue(value, test, at + 1);
         }
         for (JsonNode element : value) {
-            if (isIn(element, at + 1)) {
+            if (hasValue(element, test, at + 1)) {
                 return true;
             }
         }

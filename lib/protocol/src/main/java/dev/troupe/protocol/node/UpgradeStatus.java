@@ -61,6 +61,11 @@ public record UpgradeStatus(
         return previousVersion != null && previousVersion.matches("0\\.[12]\\..*");
     }
 
+    /** Whether a rollback leads to a version that does not understand the kinds and fields of Kubernetes 1.37. */
+    public boolean previousLacksNewerApi() {
+        return previousVersion != null && previousVersion.matches("0\\.[123]\\..*");
+    }
+
     /** Whether a job is in progress. */
     public boolean busy() {
         return job != null && !job.phase().isFinal();
