@@ -23,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -52,12 +51,19 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
     private int failures;
-    private CompletableFuture<Boolean> reclaiming = CompletableFuture.completedFuture(false);
+    private Reclaim reclaim = Reclaim.IDLE;
 
     /** The need for which expendable data has already been deleted during this check; null for none. */
     private @Nullable Need reclaimedFor;
 
-    private boolean awaitsReclaim;
+    /** The state of the deletion of expendable data. */
+    private enum Reclaim {
+        IDLE,
+        /** It runs, and the check waits for it. */
+        AWAITED,
+        /** It still runs, but the checks go on without it. */
+        OVERDUE
+    }
 
     /** Messages of this actor. */
     sealed interface Command {}
@@ -67,6 +73,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private record Seen(UnusedImages.Listing listing) implements Command {}
 
     private record Reclaimed(boolean hasHelped, @Nullable Throwable failure) implements Command {}
+
+    private record ReclaimOverdue() implements Command {}
 
     private record NotSeen(Throwable why) implements Command {}
 
@@ -104,6 +112,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
             case Seen seen -> seen(seen.listing());
             case NotSeen notSeen -> notSeen(Failures.text(notSeen.why()));
             case Reclaimed reclaimed -> reclaimed(reclaimed);
+            case ReclaimOverdue overdue -> reclaimOverdue();
             case Removed removed -> removed(removed);
         }
         return this;
@@ -172,15 +181,16 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         Need need = isShort ? Need.SHORTAGE : Need.RESERVE;
         boolean hasReclaimed = reclaimedFor != null && reclaimedFor.isAtLeast(need);
         boolean isNeeded = isShort || parts.disk().lacksRoom();
-        if (!isNeeded || hasReclaimed || !reclaiming.isDone()) {
+        if (!isNeeded || hasReclaimed || reclaim != Reclaim.IDLE) {
             return false;
         }
         reclaimedFor = need;
-        reclaiming = CompletableFuture.supplyAsync(() -> parts.disk().reclaim(need), parts.blocking());
-        getContext().pipeToSelf(reclaiming, (helped, failure) -> new Reclaimed(failure == null && helped, failure));
-        timers.startSingleTimer(
-                "reclaim", new Reclaimed(false, new TimeoutException("it takes too long")), RECLAIM_TIMEOUT);
-        awaitsReclaim = true;
+        reclaim = Reclaim.AWAITED;
+        getContext()
+                .pipeToSelf(
+                        CompletableFuture.supplyAsync(() -> parts.disk().reclaim(need), parts.blocking()),
+                        (helped, failure) -> new Reclaimed(failure == null && helped, failure));
+        timers.startSingleTimer("reclaim", new ReclaimOverdue(), RECLAIM_TIMEOUT);
         return true;
     }
 
@@ -188,14 +198,21 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         if (result.failure() != null) {
             getContext().getLog().warn("cannot free disk space: {}", Failures.text(result.failure()));
         }
-        if (awaitsReclaim) {
-            awaitsReclaim = false;
+        boolean isAwaited = reclaim == Reclaim.AWAITED;
+        reclaim = Reclaim.IDLE;
+        if (isAwaited) {
             timers.cancel("reclaim");
             if (result.hasHelped()) {
                 reclaimedFor = null; // more may be left to delete when a pod takes the space at once
             }
             check();
         }
+    }
+
+    private void reclaimOverdue() {
+        getContext().getLog().warn("cannot free disk space: it takes too long");
+        reclaim = Reclaim.OVERDUE;
+        check();
     }
 
     private void begin(DiskSpace space, List<EvictionRanking.Shortage> shortages, Instant now) {

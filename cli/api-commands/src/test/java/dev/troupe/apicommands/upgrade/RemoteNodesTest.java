@@ -14,6 +14,7 @@ class RemoteNodesTest {
         "btrfs resting,Bound,n1,true",
         "plain migrating,Bound,n1,true",
         "plain resting,Bound,n1,false",
+        "btrfs frozen,Bound,n1,false",
         "xfs resting,Bound,n1,false",
         "btrfs resting,Released,n1,false",
         "btrfs resting,Bound,n2,false"

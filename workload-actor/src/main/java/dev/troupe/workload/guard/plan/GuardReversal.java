@@ -18,7 +18,6 @@ import dev.troupe.workload.guard.plan.GuardNotes.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -67,76 +66,94 @@ public final class GuardReversal {
      * @throws Impossible if the history lacks a version, or nothing can be put back
      */
     public Writes plan(Predicate<JournalEntry> withheld) {
-        List<String> later = valuesSinceVerdict(workload, GuardReversal::template).stream()
+        List<String> laterTemplates = valuesSinceVerdict(workload, GuardReversal::template).stream()
                 .dropWhile(change.template()::equals)
                 .toList();
-        if (!later.stream().allMatch(good.template()::equals)) {
-            return new Writes(List.of(), !later.getFirst().equals(good.template()));
+        boolean hasOtherTemplate = !laterTemplates.stream().allMatch(good.template()::equals);
+        if (hasOtherTemplate) {
+            boolean wasPutBackFirst = laterTemplates.getFirst().equals(good.template());
+            return new Writes(List.of(), !wasPutBackFirst);
         }
-        List<Write> writes = new ArrayList<>();
-        boolean any = !good.template().equals(change.template());
-        for (Map.Entry<String, String> old : new TreeMap<>(good.configs()).entrySet()) {
-            if (!old.getValue().equals(ConfigContent.ABSENT)
-                    && !old.getValue().equals(change.configs().get(old.getKey()))) {
-                any = true;
-                config(old.getKey(), old.getValue(), withheld).ifPresent(writes::add);
-            }
-        }
-        if (!any) {
+
+        boolean hasChangedTemplate = !good.template().equals(change.template());
+        Map<String, String> replaced = replacedConfigs();
+        if (!hasChangedTemplate && replaced.isEmpty()) {
             throw new Impossible("it has only created objects, and the guard deletes none.");
         }
-        if (later.isEmpty() && !good.template().equals(change.template())) {
-            StoredObject former = version(workload, GuardReversal::template, good.template(), "the template");
-            StoredObject present = newest(workload).object();
-            ObjectNode patch = precondition(present);
-            patch.putObject("spec")
-                    .set(
-                            "template",
-                            MergeDiff.between(
-                                    new GuardedWorkload(present).template(),
-                                    new GuardedWorkload(former).template().deepCopy()));
-            writes.add(new Write(workload, false, patch, former));
+        List<Write> writes = new ArrayList<>();
+        replaced.forEach(
+                (name, goodDigest) -> config(name, goodDigest, withheld).ifPresent(writes::add));
+        boolean isTemplatePutBack = !laterTemplates.isEmpty();
+        if (hasChangedTemplate && !isTemplatePutBack) {
+            writes.add(templateWrite());
         }
         return new Writes(writes, false);
     }
 
+    /** The good digests of the ConfigMaps and Secrets that existed before the change, and that it has changed or no longer uses. */
+    private Map<String, String> replacedConfigs() {
+        Map<String, String> replaced = new TreeMap<>();
+        good.configs().forEach((name, digest) -> {
+            if (!digest.equals(ConfigContent.ABSENT)
+                    && !digest.equals(change.configs().get(name))) {
+                replaced.put(name, digest);
+            }
+        });
+        return replaced;
+    }
+
+    private Write templateWrite() {
+        StoredObject former = version(workload, GuardReversal::template, good.template(), "the template");
+        StoredObject present = newest(workload).object();
+        ObjectNode difference = MergeDiff.between(
+                new GuardedWorkload(present).template(),
+                new GuardedWorkload(former).template().deepCopy());
+        ObjectNode patch = precondition(present);
+        patch.putObject("spec").set("template", difference);
+        return new Write(workload, false, patch, former);
+    }
+
+    /** The write that puts back a ConfigMap or a Secret; empty if it is to stay as it is. */
     private Optional<Write> config(String name, String goodDigest, Predicate<JournalEntry> withheld) {
         ResourceKey key = ConfigContent.key(workload.namespace(), name);
         JournalEntry present = newest(key);
-        String changed = change.configs().get(name); // null if the new template does not use it
-        if (valuesSinceVerdict(key, GuardReversal::digest).size() > 1
-                || (present.exists()
-                        && (GuardSetting.isOff(present.object())
-                                || changed == null
-                                || changed.equals(ConfigContent.ABSENT)))) {
+        boolean hasChangedSinceVerdict =
+                valuesSinceVerdict(key, GuardReversal::digest).size() > 1;
+        if (hasChangedSinceVerdict) {
             return Optional.empty();
         }
+        // Absent too if the new template does not use it.
+        String badDigest = change.configs().getOrDefault(name, ConfigContent.ABSENT);
+        boolean isPartOfChange = !badDigest.equals(ConfigContent.ABSENT);
+        if (present.exists() && (!isPartOfChange || GuardSetting.isOff(present.object()))) {
+            return Optional.empty();
+        }
+
         String text = ConfigContent.text(name);
-        boolean secret = key.resource().equals(Resources.SECRETS);
-        if (secret
-                && history.back(key)
-                        .takeWhile(JournalEntry::exists)
-                        .map(GuardReversal::digest)
-                        .noneMatch(goodDigest::equals)) {
+        boolean isSecret = key.resource().equals(Resources.SECRETS);
+        if (isSecret && !hasHadSinceCreation(key, goodDigest)) {
             throw new Impossible("the earlier " + text + " was deleted, or the history no longer has it.");
         }
         StoredObject former = version(key, GuardReversal::digest, goodDigest, text);
-        StoredObject bad = present.exists()
-                ? version(key, GuardReversal::digest, Objects.requireNonNull(changed), text)
-                : present.object();
+        StoredObject bad = present.exists() ? version(key, GuardReversal::digest, badDigest, text) : present.object();
+        boolean isWithheld = isSecret && replacement(former).filter(withheld).isPresent();
         List<ObjectVersion> versions = List.of(
-                ObjectVersion.of(
-                        former,
-                        true,
-                        secret && replacement(former).filter(withheld).isPresent()),
+                ObjectVersion.of(former, true, isWithheld),
                 ObjectVersion.of(bad, present.exists(), false),
                 ObjectVersion.of(present.object(), present.exists(), false));
-        return UndoPlanner.reverseFirstChange(new Timeline(key, versions), note -> {
-                    if (note.type() == Note.Type.LOST) {
-                        throw new Impossible(text + " has changed, and " + note.message() + '.');
-                    }
-                })
-                .flatMap(step -> write(step, former, present.object()));
+        Optional<Step> step = UndoPlanner.reverseFirstChange(new Timeline(key, versions), note -> {
+            if (note.type() == Note.Type.LOST) {
+                throw new Impossible(text + " has changed, and " + note.message() + '.');
+            }
+        });
+        return step.isEmpty() ? Optional.empty() : write(step.get(), former, present.object());
+    }
+
+    private boolean hasHadSinceCreation(ResourceKey key, String wantedDigest) {
+        return history.back(key)
+                .takeWhile(JournalEntry::exists)
+                .map(GuardReversal::digest)
+                .anyMatch(wantedDigest::equals);
     }
 
     private static Optional<Write> write(Step step, StoredObject former, StoredObject present) {

@@ -6,6 +6,7 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +59,11 @@ public record VolumePlace(Store store, boolean isMigrating, String obstacle) {
         }
         for (String line : node.metadata().annotation(NODE_KEY).lines().toList()) {
             String[] words = line.split(" ", 4);
+            if (words.length < 3 || !List.of(MIGRATING, RESTING).contains(words[2])) {
+                continue; // a later version may have other activities
+            }
             for (Store store : Store.values()) {
-                if (words.length >= 3 && words[1].equals(store.word())) {
+                if (words[1].equals(store.word())) {
                     String obstacle = words.length == 4 ? words[3] : "";
                     places.put(words[0], new VolumePlace(store, words[2].equals(MIGRATING), obstacle));
                 }
