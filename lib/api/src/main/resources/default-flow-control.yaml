@@ -1,4 +1,4 @@
-# The PriorityLevelConfigurations and FlowSchemas of every cluster, as kube-apiserver 1.36 creates them.
+# The PriorityLevelConfigurations and FlowSchemas of every cluster, as kube-apiserver creates them.
 # DefaultFlowControl describes the short forms.
 levels:
   exempt: {shares: 0, lendable: 0}

@@ -178,8 +178,9 @@ final class DiscoveryTest {
     @Test
     void saysItsVersion() throws Exception {
         JsonNode version = server.json("/version");
-        assertThat(version.path("gitVersion").asText()).matches("v1\\.36\\.\\d+\\+troupe.*");
-        assertThat(version.path("minor").asText()).isEqualTo("36");
+        assertThat(version.path("gitVersion").asText()).matches("v1\\.37\\.\\d+\\+troupe.*");
+        assertThat(version.path("minor").asText()).isEqualTo("37");
+        assertThat(version.path("minCompatibilityMinor").asText()).isEqualTo("36");
         String described = server.json("/openapi/v2").at("/info/version").asText();
         assertThat(version.path("gitVersion").asText()).startsWith(described + "+");
         assertThat(server.json("/").path("paths").toString()).contains("\"/api/v1\"", "\"/readyz\"");

@@ -35,7 +35,7 @@ final class ITKubectl {
 
     @Test
     void knowsTheServer() throws Exception {
-        assertThat(ok("version")).contains("Server Version: v1.36.0+troupe");
+        assertThat(ok("version")).contains("Server Version: v1.37.0+troupe").doesNotContain("skew");
         assertThat(ok("api-resources")).contains("deployments", "deploy", "apps/v1");
         assertThat(ok("api-versions")).contains("apps/v1", "events.k8s.io/v1");
         assertThat(ok("get", "--raw", "/readyz?verbose")).contains("readyz check passed");

@@ -48,7 +48,7 @@ class ObjectEngineTest {
 
         assertThat(((Decision.Persist) made).answer().warnings())
                 .containsExactly("spec.preventPodSchedulingIfMissing: left out, because its feature is off by"
-                        + " default in Kubernetes 1.36");
+                        + " default in Kubernetes 1.37");
         StoredObject present = committed(made, 1);
         assertThat(present.tree().path("spec").has("preventPodSchedulingIfMissing"))
                 .as("a field of a feature that is off")

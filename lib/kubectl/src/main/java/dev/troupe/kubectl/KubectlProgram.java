@@ -1,6 +1,5 @@
 package dev.troupe.kubectl;
 
-import dev.troupe.api.KubernetesVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,7 +18,7 @@ public final class KubectlProgram {
     }
 
     /**
-     * The kubectl of the served API's version, so that tests do not depend on the machine: older ones can lose the first
+     * The kubectl of a fixed version, so that tests do not depend on the machine: older ones can lose the first
      * messages of {@code exec}. An installed one only where none can be downloaded for the processor.
      */
     public static Path matching() throws IOException, InterruptedException {
@@ -27,7 +26,7 @@ public final class KubectlProgram {
     }
 
     private static Path download() throws IOException, InterruptedException {
-        return ofVersion(Integer.parseInt(KubernetesVersion.MINOR));
+        return ofVersion(ProgramRelease.KUBECTL_MINOR);
     }
 
     /**

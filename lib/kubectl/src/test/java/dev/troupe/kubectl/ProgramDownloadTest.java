@@ -3,7 +3,6 @@ package dev.troupe.kubectl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.api.KubernetesVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,13 +43,13 @@ final class ProgramDownloadTest {
 
     @Test
     void theApisOwnVersionIsKnown() {
-        ProgramRelease release = ProgramRelease.kubectl(Integer.parseInt(KubernetesVersion.MINOR));
+        ProgramRelease release = ProgramRelease.kubectl(ProgramRelease.KUBECTL_MINOR);
         assertThat(release.npmPackage()).matches(".+@\\d+\\.\\d+\\.\\d+");
     }
 
     @Test
     void theLauncherDownloadsTheSameKubectl() {
-        ProgramRelease release = ProgramRelease.kubectl(Integer.parseInt(KubernetesVersion.MINOR));
+        ProgramRelease release = ProgramRelease.kubectl(ProgramRelease.KUBECTL_MINOR);
 
         assertThat(Path.of("../../packaging/host.sh"))
                 .content()

@@ -91,7 +91,7 @@ class ITCourseCommands {
     void nodesAreListed(ClusterUnderTest cluster, Kubectl kubectl) {
         assertThat(kubectl.run("get", "nodes"))
                 .containsPattern("NAME +STATUS +ROLES +AGE +VERSION\n" + cluster.nodeName()
-                        + " +Ready +control-plane +\\S+ +v1\\.36\\.0-troupe\n");
+                        + " +Ready +control-plane +\\S+ +v1\\.37\\.0-troupe\n");
         assertThat(kubectl.run("get", "nodes", "-o", "wide"))
                 .contains("INTERNAL-IP", "OS-IMAGE", "KERNEL-VERSION", "CONTAINER-RUNTIME")
                 .contains(cluster.nodeAddress(), "containerd://");

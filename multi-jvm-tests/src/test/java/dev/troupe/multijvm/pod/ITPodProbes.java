@@ -135,7 +135,7 @@ class ITPodProbes {
                 httpGet: {path: /cgi-bin/it, port: 8080}
             """));
         workspace.awaitReady("probed");
-        assertThat(workspace.shell("probed", "web", "cat /tmp/who")).isEqualTo("kube-lifecycle/1.36\n");
+        assertThat(workspace.shell("probed", "web", "cat /tmp/who")).isEqualTo("kube-lifecycle/1.37\n");
     }
 
     @Test

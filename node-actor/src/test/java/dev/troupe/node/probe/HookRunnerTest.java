@@ -88,7 +88,7 @@ class HookRunnerTest {
         assertThat(run(hook.replace("/ok", "/no")))
                 .as("a kubelet ignores the status")
                 .isEmpty();
-        assertThat(seen).containsExactly("/ok me kube-lifecycle/1.36", "/no me kube-lifecycle/1.36");
+        assertThat(seen).containsExactly("/ok me kube-lifecycle/1.37", "/no me kube-lifecycle/1.37");
         server.stop(0);
         // The socket may outlive the server for an instant, and accept a connection that nobody answers.
         await().untilAsserted(() -> assertThat(run(hook)).get().asString().endsWith("connect: connection refused"));

@@ -71,7 +71,7 @@ final class OpenApiWriter {
     }
 
     private static ObjectNode info() {
-        return object().put("title", "Kubernetes").put("version", "v1.36.0");
+        return object().put("title", "Kubernetes").put("version", "v1.37.0");
     }
 
     private static ObjectNode object() {

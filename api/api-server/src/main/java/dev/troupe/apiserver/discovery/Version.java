@@ -17,7 +17,7 @@ final class Version {
                     .put("emulationMajor", KubernetesVersion.MAJOR)
                     .put("emulationMinor", KubernetesVersion.MINOR)
                     .put("minCompatibilityMajor", KubernetesVersion.MAJOR)
-                    .put("minCompatibilityMinor", "35")
+                    .put("minCompatibilityMinor", KubernetesVersion.MIN_COMPATIBILITY_MINOR)
                     .put("gitVersion", GIT_VERSION)
                     .put("gitCommit", "")
                     .put("gitTreeState", "clean")

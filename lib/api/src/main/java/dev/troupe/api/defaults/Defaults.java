@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sets the default values of Kubernetes 1.36 for absent fields, without those of admission plugins (service account,
+ * Sets the default values of Kubernetes for absent fields, without those of admission plugins (service account,
  * tolerations, priority). The description of a kind names its method of this package.
  */
 public final class Defaults {

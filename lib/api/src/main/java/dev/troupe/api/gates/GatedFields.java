@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.KindDefinition.SpecialFields;
+import dev.troupe.api.KubernetesVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,8 @@ public final class GatedFields {
         for (FieldPath path : gated) {
             if (path.isIn(next) && (before == null || !path.isIn(before))) {
                 path.remove(next);
-                dropped.add(path + ": left out, because its feature is off by default in Kubernetes 1.36");
+                dropped.add(path + ": left out, because its feature is off by default in Kubernetes "
+                        + KubernetesVersion.SHORT);
             }
         }
         return dropped;

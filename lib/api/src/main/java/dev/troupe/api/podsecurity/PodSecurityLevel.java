@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A level of the Pod Security Standards, with the checks of all releases up to Kubernetes 1.36.
+ * A level of the Pod Security Standards, with the checks of all releases up to Kubernetes 1.37.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/security/pod-security-standards/">Pod Security Standards</a>
  */

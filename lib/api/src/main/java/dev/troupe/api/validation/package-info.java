@@ -1,5 +1,5 @@
 /**
- * Validation of objects, with the messages and paths of Kubernetes 1.36.
+ * Validation of objects, with the messages and paths of Kubernetes.
  *
  * <p>{@link dev.troupe.api.validation.Validation} is the entry point. It applies {@code MetadataRules} to every object
  * and then the {@code KindValidation} in its table; a kind without an entry needs no code. Each part (ports, volumes,

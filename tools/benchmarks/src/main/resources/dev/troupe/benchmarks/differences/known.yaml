@@ -1,5 +1,5 @@
 # Differences that are intended, or that docs/reference/limitations.md lists. A pattern is searched in the line of the report.
-- reason: Kubernetes before 1.36 lacks this, or does it in another way.
+- reason: Kubernetes before 1.37 lacks this, or does it in another way.
   patterns:
   - '^codes \| MutatingAdmissionPolicy.* kubernetes: 404'
   - '^codes \| Service 1st: .* kubernetes: 422'
@@ -11,6 +11,7 @@
   - '^messages \| HorizontalPodAutoscaler: minimal .* kubernetes: spec.maxReplicas: Invalid value: 0: must be greater than 0$'
   - '^messages \| RuntimeClass: minimal .* troupe: handler: Required value \| kubernetes: handler: Invalid value: ""'
   - '^messages \| ResourceSlice: minimal .* troupe: \(absent\) \| kubernetes: spec.driver: Invalid value: ""[^;]*$'
+  - '^tables \| CustomResourceDefinition: '
 - reason: Where an error of Kubernetes shows its Go structs or quotes Go's decoder, Troupe shows the fields of the API or its own words.
   patterns:
   - '^messages \| GET \S+\?continue=a .* troupe: invalid continue token: .* kubernetes: invalid continue token: '
