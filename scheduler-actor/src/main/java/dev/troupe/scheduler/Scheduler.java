@@ -241,7 +241,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
         nominations.restore();
         if (plan != null) {
             preempt(pod, plan);
-            refuse(pod, error.withPreemption(""), plan.node(), search);
+            refuse(pod, error.withVictims(plan.node(), plan.victims().size()), plan.node(), search);
         } else if (obstacle.isEmpty()) {
             nominations.remove(pod.uid());
             refuse(pod, error, null, search);

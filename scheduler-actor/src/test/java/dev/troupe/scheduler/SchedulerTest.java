@@ -173,7 +173,7 @@ class SchedulerTest {
                 .isEqualTo("default-scheduler: preempting to accommodate a higher priority pod");
         await().untilAsserted(() -> assertThat(nominatedNode(high)).isEqualTo("n1"));
         assertThat(scheduledCondition(high).path("message").asText())
-                .isEqualTo("0/1 nodes are available: 1 Insufficient cpu.");
+                .endsWith("cpu. preemption: found a potential placement for pod on node n1, preempting 1 victims");
         String uid = cluster.existing(high).header().uid();
         await().untilAsserted(() ->
                 assertThat(events.messages("Preempted")).containsExactly("Preempted by pod " + uid + " on node n1"));

@@ -27,7 +27,13 @@ public record FitError(String nodes, String preemption, Set<ClusterEvent> helped
         return preemption.isEmpty() ? nodes : nodes + " " + claims + ", preemption: " + preemption;
     }
 
-    /** @param obstacle why preemption was not tried; empty if other pods are deleted for this one */
+    /** The error of a pod for which other pods are deleted on a node. */
+    public FitError withVictims(String node, int victims) {
+        String found = "found a potential placement for pod on node " + node + ", preempting " + victims + " victims";
+        return new FitError(nodes + " preemption: " + found, "", helpedBy);
+    }
+
+    /** @param obstacle why preemption was not tried */
     public FitError withPreemption(String obstacle) {
         return new FitError(nodes, obstacle, helpedBy);
     }

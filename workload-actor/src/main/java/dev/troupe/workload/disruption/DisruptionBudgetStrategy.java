@@ -16,6 +16,7 @@ import java.time.Instant;
  * so concurrent evictions never exceed the budget.
  */
 public final class DisruptionBudgetStrategy implements ResourceStrategy {
+    private static final String NEGATIVE = "pdb disruptions allowed is negative";
     private static final int MAX_DISRUPTED_PODS = 2000;
 
     @Override
@@ -44,11 +45,13 @@ public final class DisruptionBudgetStrategy implements ResourceStrategy {
             throw Disruption.busy(key.name());
         }
         if (allowed < 0) {
-            throw ApiException.forbidden(key, "pdb disruptions allowed is negative");
+            throw Disruption.forbidden(key, NEGATIVE, NEGATIVE);
         }
         if (status.path("disruptedPods").size() > MAX_DISRUPTED_PODS) {
-            throw ApiException.forbidden(
-                    key, "DisruptedPods map too big - too many evictions not confirmed by PDB controller");
+            throw Disruption.forbidden(
+                    key,
+                    "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
+                    "too many pending evictions not confirmed by PDB controller");
         }
         if (allowed == 0) {
             throw Disruption.refusal(reason(key.name(), status, Conditions.find(next, DisruptionConditions.ALLOWED)));

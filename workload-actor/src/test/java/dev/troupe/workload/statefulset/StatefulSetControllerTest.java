@@ -174,6 +174,21 @@ class StatefulSetControllerTest {
     }
 
     @Test
+    void anUpdateOnDeletionEndsWhenAllPodsAreReplaced() {
+        ResourceKey db = running(DB.replace("replicas: 3", "replicas: 3\n  updateStrategy: {type: OnDelete}"));
+        image(db, "test/main:2");
+        JsonNode update = cluster.status(db).path("updateRevision");
+        for (String name : List.of("db-0", "db-1", "db-2")) {
+            assertThat(cluster.status(db).path("currentRevision")).isNotEqualTo(update);
+            cluster.delete(cluster.pod(name).key());
+            cluster.stopped(cluster.pod(name));
+            cluster.settle(db);
+            runAll(db);
+        }
+        assertThat(cluster.status(db).path("currentRevision")).isEqualTo(update);
+    }
+
+    @Test
     void replacesFinishedPods() {
         ResourceKey db = running(DB);
         cluster.finish(cluster.pod("db-0"), "Failed");

@@ -157,6 +157,27 @@ final class EvictionsTest {
     }
 
     @Test
+    void aBudgetWithTooManyUnconfirmedEvictionsNamesItselfAsTheCause() {
+        pod("a", true);
+        budget("web", "'minAvailable':0");
+        cluster.edit(BUDGET, budget -> {
+            ObjectNode status =
+                    budget.putObject("status").put("observedGeneration", 1).put("disruptionsAllowed", 1);
+            for (int i = 0; i <= 2000; i++) {
+                Json.child(status, "disruptedPods").put("web-" + i, "2026-01-01T00:00:00Z");
+            }
+        });
+        ApiException refusal = Objects.requireNonNull(evict("a"));
+        assertThat(refusal.code()).isEqualTo(403);
+        assertThat(refusal.causes())
+                .containsExactly(new ApiException.Cause(
+                        "DisruptionBudget",
+                        "The disruption budget web does not allow evicting pods currently: too many pending evictions"
+                                + " not confirmed by PDB controller",
+                        ""));
+    }
+
+    @Test
     void onePodMayHaveOnlyOneBudget() {
         pod("a", true);
         budget("web", "'minAvailable':0");

@@ -21,6 +21,20 @@ final class StoredKindPrintersTest {
     }
 
     @Test
+    void definitions() throws Exception {
+        assertThat(row("customresourcedefinitions.apiextensions.k8s.io", MADE.formatted("") + """
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {kind: Widget, shortNames: [w, wi]}
+              versions: [{name: v2, served: true}, {name: v1, served: true, storage: true}, {name: v0}]
+            status: {conditions: [{type: Established, status: "True"}]}
+            """))
+                .isEqualTo("""
+            ["x","Namespaced","v1(storage),v2","2026-01-01T00:00:00Z","example.com","Widget","w,wi",true]""");
+    }
+
+    @Test
     void storage() throws Exception {
         String isDefault = ", annotations: {storageclass.kubernetes.io/is-default-class: \"true\"}";
         assertThat(row("storageclasses.storage.k8s.io", MADE.formatted(isDefault) + "provisioner: p"))

@@ -67,15 +67,16 @@ public final class Validation {
             case "status" -> status(kind, old, next);
             case "ephemeralcontainers" -> ephemeralContainers(old, next);
             case "resize" -> resize(old, next);
-            case "binding" -> binding(old, next);
+            case "binding" -> binding(kind, old, next);
             default -> update(kind, old, next);
         };
     }
 
     /** A binding changes only the node and annotations. */
-    private static List<FieldError> binding(ObjectNode old, ObjectNode next) {
+    private static List<FieldError> binding(KindDefinition kind, ObjectNode old, ObjectNode next) {
         Errors errors = new Errors(old);
         MetadataRules.update(old, next, errors);
+        MetadataRules.changeable(kind, Fields.object(next, "metadata"), errors);
         PodValidation.annotations(Fields.object(next, "metadata"), Path.METADATA.child("annotations"), errors);
         PodSpecRules.names(Fields.object(next, "spec"), Path.SPEC, errors);
         return errors.toList();

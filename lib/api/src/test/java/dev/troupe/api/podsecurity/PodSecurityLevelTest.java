@@ -106,6 +106,8 @@ class PodSecurityLevelTest {
             baseline   | 26 | 27 | 'securityContext':{'sysctls':[{'name':'net.ipv4.ip_local_reserved_ports'}]}
             baseline   | 28 | 29 | 'securityContext':{'sysctls':[{'name':'net.ipv4.tcp_keepalive_time'}]}
             baseline   | 31 | 32 | 'securityContext':{'sysctls':[{'name':'net.ipv4.tcp_wmem'}]}
+            baseline   | 36 | 37 | 'securityContext':{'sysctls':[{'name':'net.ipv4.tcp_notsent_lowat'}]}
+            baseline   | 36 | 37 | 'securityContext':{'sysctls':[{'name':'net.ipv4.tcp_slow_start_after_idle'}]}
             baseline   | 30 | 31 | 'securityContext':{'seLinuxOptions':{'type':'container_engine_t'}}
             restricted | 34 | 35 | 'hostUsers':false,'securityContext':{'runAsUser':0}
             restricted | 23 | 22 | 'securityContext':{'runAsUser':0}

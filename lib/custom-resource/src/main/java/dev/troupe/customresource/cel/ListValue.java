@@ -63,7 +63,7 @@ final class ListValue extends StructValue<Object, ListValue> implements ReadOnly
                     places.put(key(elements.get(i)), i);
                 }
                 for (Object element : added) {
-                    Integer place = places.get(key(element));
+                    Integer place = places.putIfAbsent(key(element), merged.size());
                     if (place == null) {
                         merged.add(element);
                     } else {
@@ -99,12 +99,12 @@ final class ListValue extends StructValue<Object, ListValue> implements ReadOnly
             return false;
         }
         return switch (kind()) {
-            case "set" -> containsAll(other);
+            case "set" -> containsAll(other) && other.containsAll(view());
             case "map" -> {
                 Map<List<Object>, Object> known = new HashMap<>();
                 view().forEach(element -> known.put(key(element), element));
                 yield other.stream().allMatch(element -> {
-                    Object mine = known.get(key(element));
+                    Object mine = known.remove(key(element)); // so that no element matches twice
                     return mine != null && RuleEquality.same(mine, element);
                 });
             }

@@ -29,7 +29,8 @@ final class RuleType {
     private static final int MAX_BYTES_OF_CHARACTER = 4;
     private static final Structural TEXT = Structural.of(Json.object().put("type", "string"));
     private static final Structural METADATA = Structural.of(Json.read("""
-            {"type": "object", "properties": {"name": {"type": "string"}, "generateName": {"type": "string"}}}
+            {"type": "object", "properties": {
+              "name": {"type": "string", "maxLength": 253}, "generateName": {"type": "string", "maxLength": 253}}}
             """));
 
     private final CelType cel;

@@ -86,6 +86,7 @@ class RuleTreeTest {
                 "self.list.map(i, i * 2) == [2, 4, 6] && self.list.filter(i, i > 1).size() == 2",
                 "self.labels.all(k, self.labels[k] != '') && self.labels.a == 'b' && !('z' in self.labels)",
                 "self.set == ['b', 'a'] && self.set + ['a', 'z'] == ['a', 'b', 'z'] && self.list != [3, 2, 1]",
+                "self.set != ['a', 'a'] && self.rows != [self.rows[0], self.rows[0]]",
                 "[[1] + [2]].all(l, l.all(x, size(l + [x]) == 3))",
                 "(self.rows + self.rows).size() == 2 && self.rows.exists(row, row.k == 'w' && row.v == 2)",
                 "self.name.matches('^a.c$') && '%s-%d'.format([self.name, self.size]) == 'abc-3'"

@@ -82,6 +82,16 @@ class RuleValidationTest {
     }
 
     @Test
+    void estimatesTheCostOfANameByItsUsualLimit() {
+        assertThat(errors("""
+                type: object
+                properties:
+                  list: {type: array, maxItems: 1000, items: {type: string, maxLength: 10}}
+                x-kubernetes-validations: [{rule: "self.list.all(a, self.metadata.name.contains(a))"}]
+                """)).isEmpty();
+    }
+
+    @Test
     void refusesExpensiveRules() {
         String schema = """
                 type: object

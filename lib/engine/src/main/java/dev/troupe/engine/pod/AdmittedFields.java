@@ -9,12 +9,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The fields in a pod's spec that admission set at its creation. Clients that update the pod may omit them: omitted
- * fields keep their values, and others are validated as any other change.
+ * The fields in a pod's spec that admission set at its creation, and the pod's own resources, which older clients do not
+ * know. Clients that update the pod may omit them: omitted fields keep their values, and others are validated as any other
+ * change.
  */
 final class AdmittedFields {
     private static final List<String> FIELDS = List.of(
-            "serviceAccountName", "serviceAccount", "imagePullSecrets", "priority", "preemptionPolicy", "overhead");
+            "serviceAccountName",
+            "serviceAccount",
+            "imagePullSecrets",
+            "priority",
+            "preemptionPolicy",
+            "overhead",
+            "resources");
     private static final String TOLERATIONS = "tolerations";
     private static final List<String> TAINTS =
             List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");

@@ -16,6 +16,8 @@ final class PodResize {
 
     static void apply(ResourceKey key, ObjectNode next, JsonNode body) {
         ObjectNode spec = Json.child(next, "spec");
+        // Not the class in the status: older versions gave BestEffort to every pod whose own resources were empty.
+        String before = QualityOfService.of(spec).title();
         for (String list : List.of("containers", "initContainers")) {
             JsonNode wanted = body.path("spec").path(list);
             if (sameNames(spec.path(list), wanted)) {
@@ -27,9 +29,11 @@ final class PodResize {
                 spec.set(list, wanted.isArray() ? wanted.deepCopy() : Json.array());
             }
         }
-        change(spec, body.path("spec"), "resources");
-        String before = Json.text(next.path("status"), "qosClass");
-        if (!before.isEmpty() && !before.equals(QualityOfService.of(spec).title())) {
+        // A client that does not know the pod's own resources omits them.
+        if (body.path("spec").hasNonNull("resources")) {
+            change(spec, body.path("spec"), "resources");
+        }
+        if (!before.equals(QualityOfService.of(spec).title())) {
             throw ApiException.invalid(
                     "",
                     "Pod",

@@ -32,9 +32,10 @@ public enum QualityOfService {
         return title;
     }
 
-    /** The class of a pod with this spec. Resources of the pod itself replace those of its containers. */
+    /** The class of a pod with this spec. Requests or limits of the pod itself replace those of its containers. */
     public static QualityOfService of(JsonNode spec) {
-        if (spec.path("resources").isObject()) {
+        JsonNode whole = spec.path("resources");
+        if (!whole.path("requests").isEmpty() || !whole.path("limits").isEmpty()) {
             return ofWhole(withDefaults(spec).path("resources"));
         }
         boolean guaranteed = true;

@@ -124,6 +124,29 @@ class PodSubresourcesTest {
                 });
     }
 
+    @Test
+    void aPodThatWasBestEffortForItsEmptyResourcesCanBeResizedAndKeepsItsClass() {
+        String pod = """
+                {"spec":{"resources":{},"containers":[{"name":"a","resources":{"requests":{"cpu":"%s"}}}]},
+                 "status":{"qosClass":"BestEffort"}}""";
+        ObjectNode stored = (ObjectNode) Json.read(pod.formatted("1"));
+        new PodStrategy().applySubresource(KEY, "resize", stored, (ObjectNode) Json.read(pod.formatted("2")), NOW);
+        assertThat(stored).isEqualTo(Json.read(pod.formatted("2")));
+    }
+
+    @Test
+    void aClientThatOmitsTheResourcesOfThePodKeepsThem() {
+        ObjectNode stored = (ObjectNode) Json.read("""
+                {"spec":{"resources":{"requests":{"cpu":"1"}},"containers":[{"name":"a"}]}}""");
+        ObjectNode sent = (ObjectNode) Json.read("""
+                {"spec":{"containers":[{"name":"a"}]}}""");
+        ObjectNode resized = stored.deepCopy();
+        new PodStrategy().applySubresource(KEY, "resize", resized, sent, NOW);
+        assertThat(resized).isEqualTo(stored);
+        new PodStrategy().prepareUpdate(stored, sent);
+        assertThat(sent).isEqualTo(stored);
+    }
+
     private static StoredObject committed(Decision decision, long revision) {
         Decision.Persist persist = (Decision.Persist) decision;
         persist.entry().committedAt(revision);

@@ -52,6 +52,8 @@ class QualityOfServiceTest {
                 "Guaranteed | {limits:{cpu:1,memory:1Gi},requests:{cpu:1,memory:1Gi}} | {requests:{cpu:100m}}",
                 "Burstable  | {limits:{memory:1Gi}}                                 | BOTH",
                 "Burstable  | {requests:{memory:1Gi}}                               | {}",
+                "Guaranteed | {}                                                    | BOTH",
+                "Burstable  | {requests:{},limits:{}}                               | {requests:{cpu:100m}}",
             })
     void followsFromTheResourcesOfThePod(String expected, String whole, String container) {
         ObjectNode pod = Json.object();

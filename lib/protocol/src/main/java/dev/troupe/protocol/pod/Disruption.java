@@ -1,6 +1,7 @@
 package dev.troupe.protocol.pod;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
 import java.util.List;
 
 /**
@@ -26,6 +27,21 @@ public final class Disruption {
     /** The refusal while the budget's status is out of date. */
     public static ApiException busy(String budget) {
         return refusal("The disruption budget " + budget + " is still being processed by the server.", RETRY_SECONDS);
+    }
+
+    /** The refusal by a budget whose status is invalid. Its cause tells clients that it is not about their rights. */
+    public static ApiException forbidden(ResourceKey budget, String why, String cause) {
+        ApiException refusal = ApiException.forbidden(budget, why);
+        String message = "The disruption budget " + budget.name() + " does not allow evicting pods currently: " + cause;
+        return new ApiException(
+                refusal.code(),
+                refusal.reason(),
+                refusal.text(),
+                "policy",
+                "poddisruptionbudgets",
+                budget.name(),
+                List.of(new ApiException.Cause("DisruptionBudget", message, "")),
+                0);
     }
 
     private static ApiException refusal(String cause, int retrySeconds) {

@@ -72,7 +72,7 @@ public final class LocalStorage {
             return Optional.of("Pod ephemeral local storage usage exceeds the total limit of containers "
                     + Quantity.ofBytes(podLimit) + ". ");
         }
-        for (Container container : pod.getSpec().getContainers()) {
+        for (Container container : Pods.lasting(pod)) {
             var limit = Quantities.limit(container, Quantities.EPHEMERAL_STORAGE);
             if (limit != null
                     && Quantities.whole(limit) > 0

@@ -92,7 +92,7 @@ public final class NodeStatusPlan {
         allocatable(facts).forEach((name, amount) -> allocatable.put(name, amount.toString()));
         ObjectNode capacity = status.putObject("capacity")
                 .put("cpu", cpu(facts.milliCpu()))
-                .put("ephemeral-storage", kibi(facts.diskBytes()))
+                .put("ephemeral-storage", Long.toString(facts.diskBytes()))
                 .put("memory", kibi(facts.memoryBytes()))
                 .put("pods", Integer.toString(facts.maxPods()));
         facts.hugePageBytes().forEach((name, bytes) -> capacity.put(name, kibi(bytes)));

@@ -35,10 +35,10 @@ final class PodConditions {
     }
 
     /**
-     * @param sandboxReady whether the pod's sandbox and network are ready
+     * @param sandboxProblem why the pod's sandbox and network are not ready; empty if they are
      * @param phase the pod's phase
      */
-    ArrayNode update(boolean sandboxReady, String phase, ArrayNode init, ArrayNode containers) {
+    ArrayNode update(String sandboxProblem, String phase, ArrayNode init, ArrayNode containers) {
         // PodScheduled also applies to the current spec, as in a kubelet.
         if (find("PodScheduled") instanceof ObjectNode scheduled
                 && Json.text(scheduled, "status").equals("True")) {
@@ -47,7 +47,8 @@ final class PodConditions {
         if (Json.text(find(NodeLost.CONDITION), "status").equals("True")) {
             set(NodeLost.CONDITION, false, "NodeReturned", "");
         }
-        set("PodReadyToStartContainers", sandboxReady, "", "");
+        boolean sandboxReady = sandboxProblem.isEmpty();
+        set("PodReadyToStartContainers", sandboxReady, sandboxReady ? "" : "PodSandboxNotReady", sandboxProblem);
         initialized(phase, init, containers);
         switch (phase) {
             case "Succeeded" -> over("PodCompleted");

@@ -74,7 +74,6 @@ public final class PodStatusPlan {
         ArrayNode ordinary = containers.ordinary();
         String coming = phase(pod, current, workerState, init, ordinary, running);
         String phase = shown(coming, PodPhase.of(current), observed, workerState);
-        boolean sandboxReady = observed.readySandbox().isPresent() && !PodLifecycle.isFinished(phase);
         status.put("phase", phase);
         reason(current, workerState, status);
         PodConditions conditions = new PodConditions(pod, current.path("conditions"), now);
@@ -89,7 +88,7 @@ public final class PodStatusPlan {
         if (workerState.shutdown() != null) {
             conditions.nodeShutsDown();
         }
-        status.set("conditions", conditions.update(sandboxReady, coming, init, ordinary));
+        status.set("conditions", conditions.update(sandboxProblem(observed, phase), coming, init, ordinary));
         addresses(pod, current, observed, host, status);
         resources(pod, workerState, status);
         setUnlessEmpty(status, "initContainerStatuses", init);
@@ -210,5 +209,18 @@ public final class PodStatusPlan {
         if (!list.isEmpty()) {
             status.set(field, list);
         }
+    }
+
+    /** Empty if the sandbox is ready. A finished pod keeps its text, so that removing its sandbox costs no write. */
+    private static String sandboxProblem(ObservedPodState observed, String phase) {
+        if (!PodLifecycle.isFinished(phase)) {
+            if (observed.readySandbox().isPresent()) {
+                return "";
+            }
+            if (observed.sandboxes().isEmpty()) {
+                return "no pod sandbox exists";
+            }
+        }
+        return "pod sandbox is not ready";
     }
 }

@@ -19,6 +19,8 @@ class SysctlsTest {
     @CsvSource(delimiter = '|', textBlock = """
             kernel.shm_rmid_forced           | hostNetwork |
             net/ipv4/tcp_syncookies          | hostIPC     |
+            net.ipv4.tcp_notsent_lowat       | hostPID     |
+            net.ipv4.tcp_slow_start_after_idle | hostPID   |
             net.core.somaxconn               | hostPID     |
             kernel.msgmax                    | hostPID     |
             net.ipv4.conf.eth0/100.rp_filter | hostPID     |

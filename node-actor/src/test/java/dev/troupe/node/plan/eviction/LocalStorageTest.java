@@ -48,6 +48,15 @@ class LocalStorageTest {
     }
 
     @Test
+    void aSidecarHasItsOwnLimit() {
+        Pod pod = new Scene("""
+                "initContainers":[{"name":"s","restartPolicy":"Always","resources":{"limits":{"ephemeral-storage":"4Mi"}}}],
+                "containers":[{"name":"a","resources":{"limits":{"ephemeral-storage":"6Mi"}}}]""").typed();
+        assertThat(LocalStorage.excess(pod, new Usage(Map.of(), Map.of("s", mebi(5)))))
+                .hasValue("Container s exceeded its local ephemeral storage limit \"4Mi\". ");
+    }
+
+    @Test
     void namesTheContainerThatWroteTooMuch() {
         assertThat(LocalStorage.excess(POD, new Usage(Map.of(), Map.of("a", mebi(5)))))
                 .hasValue("Container a exceeded its local ephemeral storage limit \"4Mi\". ");

@@ -65,6 +65,7 @@ class NodeStatusPlanTest {
                 .contains("\"kubernetes.io/os\":\"linux\"", "\"node-role.kubernetes.io/worker\":\"\"");
         assertThat(node.at("/spec/taints")).hasToString("[{\"key\":\"a\",\"value\":\"b\",\"effect\":\"NoSchedule\"}]");
         assertThat(node.at("/status/capacity/cpu").asText()).isEqualTo("2");
+        assertThat(node.at("/status/capacity/ephemeral-storage").asText()).isEqualTo("107374182400");
         assertThat(node.at("/status/allocatable/cpu").asText()).isEqualTo("1500m");
         assertThat(node.at("/status/allocatable/memory").asText()).isEqualTo("3Gi");
         assertThat(node.at("/status/allocatable/pods").asText()).isEqualTo("110");

@@ -137,6 +137,21 @@ class PodStatusPlanTest {
     }
 
     @Test
+    void saysWhyTheSandboxIsNotReady() {
+        String type = "PodReadyToStartContainers";
+        JsonNode missing = Scene.condition(Scene.pod().status(), type);
+        assertThat(missing.path("reason").asText()).isEqualTo("PodSandboxNotReady");
+        assertThat(missing.path("message").asText()).isEqualTo("no pod sandbox exists");
+        String once = "\"restartPolicy\":\"Never\"";
+        JsonNode ready = Scene.condition(Scene.ready(once).status(), type);
+        assertThat(ready.path("status").asText()).isEqualTo("True");
+        assertThat(ready.has("reason")).isFalse();
+        JsonNode stopped =
+                Scene.condition(Scene.ready(once).exited("main", 0, 0, SECOND).status(), type);
+        assertThat(stopped.path("message").asText()).isEqualTo("pod sandbox is not ready");
+    }
+
+    @Test
     void completedPod() {
         ObjectNode status = Scene.ready("\"restartPolicy\":\"Never\"")
                 .exited("main", 0, 0, SECOND)

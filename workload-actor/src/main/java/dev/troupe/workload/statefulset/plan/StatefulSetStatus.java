@@ -33,8 +33,7 @@ public final class StatefulSetStatus {
             currents += counts && each.revision().equals(current) ? 1 : 0;
             updated += counts && each.revision().equals(update) ? 1 : 0;
         }
-        boolean complete =
-                set.rolling() && updated == set.replicas() && ready == set.replicas() && pods.size() == set.replicas();
+        boolean complete = updated == set.replicas() && ready == set.replicas() && pods.size() == set.replicas();
         ObjectNode status = Json.object().put("replicas", pods.size()).put("availableReplicas", available);
         putUnlessZero(status, "observedGeneration", GuardedTemplate.observedGeneration(set.object()));
         putUnlessZero(status, "readyReplicas", ready);

@@ -37,6 +37,14 @@ public final class Errors {
                         .anyMatch(old -> !old.isEmpty() && old.strip().equals(value));
     }
 
+    /** Whether the struct at this path, or a sibling of it in a list, existed without this field already. */
+    public boolean lackedAlready(Path path, String field) {
+        return before != null
+                && path.in(before)
+                        .anyMatch(
+                                old -> old.isObject() && Fields.text(old, field).isEmpty());
+    }
+
     /** The errors without duplicates; rules that share checks may report the same one twice. */
     public List<FieldError> toList() {
         if (list == null) {

@@ -189,7 +189,8 @@ public final class VolumeRules {
     }
 
     private static void image(JsonNode source, boolean isPod, Path path, Errors errors) {
-        if (isPod) {
+        // Templates could lack the reference before Kubernetes 1.37, and those stay writable.
+        if (isPod || !errors.lackedAlready(path, "reference")) {
             required(source, path, errors, "reference");
         }
         ContainerRules.pullPolicy(Fields.text(source, "pullPolicy"), path.child("pullPolicy"), errors);

@@ -8,6 +8,7 @@ import static dev.troupe.api.validation.Manifests.update;
 import static dev.troupe.api.validation.Manifests.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.validation.Manifests;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,19 @@ class WorkloadValidationTest {
     void acceptsThePlainOnes() {
         assertThat(Manifests.create(deployment())).isEmpty();
         assertThat(Manifests.create(replicaSet())).isEmpty();
+    }
+
+    @Test
+    void wantsTheImageOfAVolumeUnlessTheStoredTemplateLacksIt() {
+        String volumes = "/spec/template/spec/volumes";
+        ObjectNode named = with(deployment(), volumes, "[{name: v, image: {reference: data}}]");
+        ObjectNode unnamed = with(deployment(), volumes, "[{name: v, image: {}}]");
+        String required = "spec.template.spec.volumes[0].image.reference: Required value";
+        assertThat(Manifests.create(unnamed)).containsExactly(required);
+        assertThat(update(named, unnamed)).containsExactly(required);
+        assertThat(update(deployment(), unnamed)).containsExactly(required);
+        assertThat(update(unnamed, with(unnamed.deepCopy(), "/spec/replicas", "5")))
+                .isEmpty();
     }
 
     @Test

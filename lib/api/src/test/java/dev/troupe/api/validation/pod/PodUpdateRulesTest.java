@@ -60,6 +60,15 @@ class PodUpdateRulesTest {
     }
 
     @Test
+    void refusesABindingWithAnInvalidAnnotation() {
+        ObjectNode old = Manifests.defaulted(pod());
+        ObjectNode bound = with(with(old.deepCopy(), "/spec/nodeName", "a"), "/metadata/annotations", "{'a b': c}");
+        assertThat(Validation.update(Manifests.kind(old), "binding", old, bound))
+                .singleElement()
+                .satisfies(error -> assertThat(error.field()).isEqualTo("metadata.annotations"));
+    }
+
+    @Test
     void refusesMoreOrFewerContainers() {
         assertThat(change("/spec/containers/-", "{name: two, image: a}"))
                 .containsExactly("spec.containers: Forbidden: pod updates may not add or remove containers");
