@@ -41,14 +41,14 @@ public final class OperationsBenchmark implements Callable<Integer> {
     @Option(names = "--package", paramLabel = "DEB", description = "The package to install on new machines.")
     private @Nullable Path deb;
 
-    @Option(names = "--upgrade-to", paramLabel = "DEB", description = "The package for the step upgrade.")
+    @Option(names = "--upgrade-to", paramLabel = "DEB", description = "The package for the steps upgrade and rollback.")
     private @Nullable Path upgrade;
 
     @Option(
             names = "--steps",
             split = ",",
             paramLabel = "STEP",
-            description = "Of ${COMPLETION-CANDIDATES}. Default: all that the other options allow.")
+            description = "Of ${COMPLETION-CANDIDATES}. Default: all that the other options allow, except rollback.")
     private List<Step> steps = new ArrayList<>();
 
     @Option(names = "--database-gb", description = "The database's size, or 0 for none. Default: ${DEFAULT-VALUE}.")
@@ -108,14 +108,14 @@ public final class OperationsBenchmark implements Callable<Integer> {
         }
         if (!steps.stream().allMatch(this::isPossible)) {
             throw new IllegalArgumentException(
-                    "age needs --age, upgrade needs --upgrade-to, and the steps for volumes need a database");
+                    "age needs --age, upgrade and rollback need --upgrade-to, and the steps for volumes need a database");
         }
     }
 
     private boolean isPossible(Step step) {
         return switch (step) {
             case AGE -> ageMinutes > 0;
-            case UPGRADE -> upgrade != null;
+            case UPGRADE, ROLLBACK -> upgrade != null;
             default -> gigabytes > 0 || !step.needsDatabase();
         };
     }
@@ -136,7 +136,9 @@ public final class OperationsBenchmark implements Callable<Integer> {
         System.out.printf(ROW, (Object[]) COLUMNS.split(","));
         OperatorSteps operator = new OperatorSteps(cluster, new DatabaseCopies(cluster), ageing, address, upgrade);
         List<Step> chosen = steps.isEmpty()
-                ? Stream.of(Step.values()).filter(this::isPossible).toList()
+                ? Stream.of(Step.values())
+                        .filter(step -> step != Step.ROLLBACK && isPossible(step))
+                        .toList()
                 : steps;
         try (SiteVisitor visitor = new SiteVisitor(address, cluster.certificate(), cluster.log());
                 UserTraffic traffic = new UserTraffic(visitor, database, cluster.log())) {

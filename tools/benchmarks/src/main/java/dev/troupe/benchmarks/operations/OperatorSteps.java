@@ -34,6 +34,7 @@ record OperatorSteps(
         POWER_CUT,
         DRAIN,
         UPGRADE,
+        ROLLBACK,
         RESTART_DATABASE,
         SNAPSHOT,
         UNDO,
@@ -81,6 +82,7 @@ record OperatorSteps(
             throw new IOException("the volumes have not moved: " + cluster.kubectl("get volumeoperations"));
         }
         return switch (step) {
+            case UPGRADE, ROLLBACK -> cluster.shell(target, "troupe --version").strip();
             case UNDO, RESTORE, PROMOTE -> volumes.amcheck();
             case TRANSFER -> volumes.compareWithRsync(target, seconds);
             default -> "";
@@ -137,13 +139,8 @@ record OperatorSteps(
                     cluster.kubectl("uncordon " + target.name());
                 }
             }
-            case UPGRADE -> {
-                Files.copy(
-                        Objects.requireNonNull(upgrade),
-                        target.file("/srv/new.deb"),
-                        StandardCopyOption.REPLACE_EXISTING);
-                cluster.note(cluster.shell(target, "troupe upgrade apply new.deb 2>&1"));
-            }
+            case UPGRADE -> withPackage(target, "troupe upgrade apply");
+            case ROLLBACK -> withPackage(target, "troupe upgrade rollback");
             case RESTART_DATABASE -> cluster.kubectl("delete pod database-0");
             case SNAPSHOT -> volumes.snapshot();
             case UNDO ->
@@ -157,6 +154,11 @@ record OperatorSteps(
             case STANDBY -> volumes.awaitStandbyUpdates(3);
             case PROMOTE -> promote(target);
         }
+    }
+
+    private void withPackage(TestMachine machine, String command) throws IOException {
+        Files.copy(Objects.requireNonNull(upgrade), machine.file("/srv/new.deb"), StandardCopyOption.REPLACE_EXISTING);
+        cluster.note(cluster.shell(machine, command + " new.deb 2>&1"));
     }
 
     private void restart(TestMachine machine, String command) throws IOException, InterruptedException {
