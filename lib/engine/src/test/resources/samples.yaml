@@ -277,6 +277,16 @@ metadata: {name: sample}
 spec: {selectors: [{cel: {expression: "true"}}]}
 ---
 apiVersion: resource.k8s.io/v1
+kind: DeviceTaintRule
+metadata: {name: sample}
+spec: {deviceSelector: {driver: gpu.example.com}, taint: {key: repair, effect: NoSchedule}}
+---
+apiVersion: storagemigration.k8s.io/v1
+kind: StorageVersionMigration
+metadata: {name: sample}
+spec: {resource: {group: example.com, resource: widgets}}
+---
+apiVersion: resource.k8s.io/v1
 kind: ResourceClaim
 metadata: {name: sample, namespace: default}
 spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}

@@ -220,7 +220,7 @@ roles:
       - read extensions replicasets
       - read policy poddisruptionbudgets
       - read storage.k8s.io csinodes,csidrivers,csistoragecapacities,volumeattachments
-      - read resource.k8s.io deviceclasses,resourceslices
+      - read resource.k8s.io deviceclasses,devicetaintrules,resourceslices
       - read,create,update,patch,delete resource.k8s.io resourceclaims
       - read,update,patch resource.k8s.io resourceclaims/status
       - update,patch resource.k8s.io resourceclaims/binding
@@ -297,6 +297,12 @@ roles:
       - read,create,update,patch,delete core persistentvolumeclaims
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/statefulset-controller]
+  system:controller:storage-version-migrator-controller:
+    rules:
+      - "list,patch * *"
+      - get apiextensions.k8s.io customresourcedefinitions
+      - update storagemigration.k8s.io storageversionmigrations/status
+    accounts: [kube-system/storage-version-migrator-controller]
   system:controller:persistent-volume-binder:
     rules:
       - read,create,update,patch,delete core persistentvolumes
@@ -409,6 +415,8 @@ roles:
       - read resource.k8s.io resourceclaims
       - read resource.k8s.io resourceslices
       - read resource.k8s.io deviceclasses
+      - read resource.k8s.io devicetaintrules
+      - update,patch resource.k8s.io devicetaintrules/status
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/device-taint-eviction-controller]
   system:controller:job-controller:

@@ -5,7 +5,7 @@ plural: resourceslices
 singular: resourceslice
 namespaced: false
 schema: io.k8s.api.resource.v1.ResourceSlice
-selectableFields: [spec.nodeName, spec.driver]
+selectableFields: [spec.nodeName, spec.driver, spec.pool.name]
 columns:
 - {name: Node, path: /spec/nodeName, type: string, description: The node with the devices.}
 - {name: Driver, path: /spec/driver, type: string, description: The driver that publishes the devices.}

@@ -95,6 +95,7 @@ class ControllerRolesTest {
             Map.entry("ReplicationManager", List.of("system:controller:replication-controller")),
             Map.entry("DaemonSetReconciler", List.of("system:controller:daemon-set-controller")),
             Map.entry("StatefulSetReconciler", List.of("system:controller:statefulset-controller")),
+            Map.entry("StorageMigrationReconciler", List.of("system:controller:storage-version-migrator-controller")),
             Map.entry("JobReconciler", List.of("system:controller:job-controller")),
             Map.entry("OrphanedJobPods", List.of("system:controller:job-controller")),
             Map.entry("CronJobReconciler", List.of("system:controller:cronjob-controller")),

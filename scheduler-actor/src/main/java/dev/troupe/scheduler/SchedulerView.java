@@ -93,8 +93,10 @@ final class SchedulerView {
                 case Resources.POD_DISRUPTION_BUDGETS -> budgetChanged(change);
                 case Resources.PODS -> podChanged(change);
                 case Resources.VOLUME_OPERATIONS -> areMovesStale = true;
-                case Resources.DEVICE_CLASSES, Resources.RESOURCE_SLICES, Resources.RESOURCE_CLAIMS ->
-                    deviceChanged(change);
+                case Resources.DEVICE_CLASSES,
+                        Resources.DEVICE_TAINT_RULES,
+                        Resources.RESOURCE_SLICES,
+                        Resources.RESOURCE_CLAIMS -> deviceChanged(change);
                 default -> volumeChanged(change);
             }
         } catch (RuntimeException e) {

@@ -347,4 +347,22 @@ class DeviceSchedulingTest {
         passTimeUntil(() -> node(pod).equals("n2"));
         assertThat(cluster.existing(low.getFirst()).header().terminating()).isFalse();
     }
+
+    @Test
+    void aPodAvoidsTheDevicesOfATaintRuleUntilItGoes() {
+        cluster.create(slice("n2", "{'name':'a'},{'name':'b'}"));
+        ResourceKey rule = cluster.create(DeviceObjects.json("""
+                {'apiVersion':'resource.k8s.io/v1','kind':'DeviceTaintRule','metadata':{'name':'repair'},
+                 'spec':{'deviceSelector':{'device':'a'},'taint':{'key':'repair','effect':'NoSchedule'}}}""")).key();
+        ResourceKey first = claim("first");
+        start();
+        awaitNode(cluster.create(pod("p1", "first")).key(), "n2");
+        assertThat(devices(first)).containsExactly("b");
+
+        claim("second");
+        ResourceKey waiting = cluster.create(pod("p2", "second")).key();
+        awaitMessage(waiting, "cannot allocate all claims");
+        cluster.delete(rule);
+        awaitNode(waiting, "n2");
+    }
 }

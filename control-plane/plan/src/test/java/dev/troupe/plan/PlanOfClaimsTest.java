@@ -105,4 +105,20 @@ class PlanOfClaimsTest {
         assertThat(pods(cluster.plan(ofNodes("drain", "node-1"), ADMIN)))
                 .containsExactly("plain restart=1 start=0 stop=0");
     }
+
+    @Test
+    void aDrainFindsNoDeviceThatARuleTaints() {
+        cluster.create(CLASS + slice("node-1", "{name: a}"));
+        cluster.create(
+                deployment("train", 1, "1m", "", "resourceClaims: [{name: gpu, resourceClaimTemplateName: gpu}]"));
+        cluster.create(slice("node-2", "{name: a}") + """
+                ---
+                apiVersion: resource.k8s.io/v1
+                kind: DeviceTaintRule
+                metadata: {name: repair}
+                spec: {deviceSelector: {pool: node-2}, taint: {key: repair, effect: NoSchedule}}
+                """);
+        assertThat(message(cluster.plan(ofNodes("drain", "node-1"), ADMIN), "no-node train"))
+                .contains("cannot allocate all claims");
+    }
 }

@@ -54,6 +54,7 @@ public final class Resources {
             "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io";
     public static final String REPLICA_SETS = "replicasets.apps";
     public static final String DEVICE_CLASSES = "deviceclasses.resource.k8s.io";
+    public static final String DEVICE_TAINT_RULES = "devicetaintrules.resource.k8s.io";
     public static final String RESOURCE_CLAIMS = "resourceclaims.resource.k8s.io";
     public static final String RESOURCE_CLAIM_TEMPLATES = "resourceclaimtemplates.resource.k8s.io";
     public static final String RESOURCE_SLICES = "resourceslices.resource.k8s.io";
@@ -67,6 +68,7 @@ public final class Resources {
     public static final String SERVICE_ACCOUNTS = "serviceaccounts";
     public static final String SERVICE_CIDRS = "servicecidrs.networking.k8s.io";
     public static final String STATEFUL_SETS = "statefulsets.apps";
+    public static final String STORAGE_VERSION_MIGRATIONS = "storageversionmigrations.storagemigration.k8s.io";
     public static final String VALIDATING_POLICIES = "validatingadmissionpolicies.admissionregistration.k8s.io";
     public static final String VALIDATING_POLICY_BINDINGS =
             "validatingadmissionpolicybindings.admissionregistration.k8s.io";

@@ -16,7 +16,7 @@ public enum ClusterEvent {
     POD_PLACED,
     /** A PersistentVolume, a claim or a StorageClass changed. */
     VOLUME,
-    /** A ResourceSlice or a DeviceClass changed, or a claim gave devices back. */
+    /** A ResourceSlice, a DeviceClass or a DeviceTaintRule changed, or a claim gave devices back. */
     DEVICES,
     /** A DeviceClass changed, which may serve an extended resource. */
     DEVICE_CLASS,

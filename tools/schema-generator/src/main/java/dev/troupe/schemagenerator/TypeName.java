@@ -30,6 +30,7 @@ record TypeName(String full, String group, String version, String simple) {
             Map.entry("resource", "resource.k8s.io"),
             Map.entry("scheduling", "scheduling.k8s.io"),
             Map.entry("storage", "storage.k8s.io"),
+            Map.entry("storagemigration", "storagemigration.k8s.io"),
             Map.entry("troupe", "troupe.dev"));
 
     /** Parses a protobuf name, {@code k8s.io.api.core.v1.Pod}. */

@@ -5,6 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodResourceClaims;
+import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
@@ -12,8 +13,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** A cluster in memory with pods and claims. */
 final class ClaimWorld {
-    final ActorTestKit testKit = ActorTestKit.create();
-    final ManualClock clock = new ManualClock();
+    final ActorTestKit testKit = ActorTestKit.create(ActorTime.config());
+    final ManualClock clock = new ManualClock().driving(ActorTime.of(testKit.system())::advance);
     final InMemoryCluster cluster = new InMemoryCluster(clock);
     final RecordedEvents events = new RecordedEvents();
     final Controller.Context context = new Controller.Context(cluster, cluster, events, clock);
@@ -23,7 +24,7 @@ final class ClaimWorld {
                 .put("apiVersion", kind.equals("Pod") ? "v1" : "resource.k8s.io/v1")
                 .put("kind", kind);
         ObjectNode metadata = object.putObject("metadata").put("name", name);
-        if (!kind.equals("ResourceSlice")) {
+        if (kind.equals("Pod") || kind.startsWith("ResourceClaim")) {
             metadata.put("namespace", "default");
         }
         return cluster.put(object.set("spec", Json.read(spec.replace('\'', '"'))));

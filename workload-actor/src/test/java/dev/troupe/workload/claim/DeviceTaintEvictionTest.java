@@ -3,9 +3,14 @@ package dev.troupe.workload.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Conditions;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.claim.plan.DeviceTaints;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -62,5 +67,77 @@ final class DeviceTaintEvictionTest {
         assertThat(taints.deadline(world.allocate(claim, exists + ",'tolerationSeconds':30}")))
                 .contains(ADDED.plusSeconds(30));
         assertThat(taints.deadline(world.allocate(claim, exists + "}"))).isEmpty();
+    }
+
+    private ResourceKey rule(String name, String selector, String effect) {
+        String spec = "{%s'taint':{'key':'hot','effect':'%s','timeAdded':'%s'}}";
+        return world.create("DeviceTaintRule", name, spec.formatted(selector, effect, world.clock.instant()))
+                .key();
+    }
+
+    private void awaitReport(ResourceKey rule, String report) {
+        await().untilAsserted(() -> {
+            world.clock.advance(Duration.ofMillis(200));
+            JsonNode condition = Conditions.find(world.cluster.existing(rule).view(), "EvictionInProgress");
+            assertThat(Json.text(condition, "status")
+                            + ' '
+                            + Json.text(condition, "reason")
+                            + ' '
+                            + Json.text(condition, "message"))
+                    .startsWith(report);
+        });
+    }
+
+    @Test
+    void aRuleEvictsWhenTheTolerationEndsAndReportsIt() {
+        world.allocate(
+                claim,
+                "{'operator':'Exists','tolerationSeconds':3600}",
+                world.pod("a", "n1", SHARED),
+                world.pod("b", "n2", SHARED));
+        world.testKit.spawn(DeviceTaintEviction.create(world.context));
+        ResourceKey rule = rule("all", "'deviceSelector':{},", "NoExecute");
+        awaitReport(rule, "True PodsPendingEviction 2 pods need to be evicted in 1 namespace.");
+        assertThat(staying()).hasSize(2);
+        world.clock.advance(Duration.ofHours(1));
+        awaitReport(rule, "False Completed 2 pods evicted since starting the controller.");
+        assertThat(staying()).isEmpty();
+    }
+
+    @Test
+    void otherRulesOnlyReport() {
+        world.allocate(claim, "", world.pod("a", "n1", SHARED));
+        slice("n1", 1, "None");
+        slice("n1", 2, "None");
+        ResourceKey dryRun = rule("dry-run", "'deviceSelector':{'driver':'d','pool':'p','device':'gpu-0'},", "None");
+        ResourceKey noSelector = rule("no-selector", "", "NoExecute");
+        ResourceKey otherPool = rule("other-pool", "'deviceSelector':{'driver':'d','pool':'q'},", "NoExecute");
+        ResourceKey noSchedule = rule("no-schedule", "'deviceSelector':{},", "NoSchedule");
+        world.testKit.spawn(DeviceTaintEviction.create(world.context));
+        awaitReport(
+                dryRun,
+                "False NoEffect 1 published device selected. 1 allocated device selected. 1 pod would be evicted in 1 namespace if the effect was NoExecute.");
+        awaitReport(noSelector, "False NotStarted");
+        awaitReport(otherPool, "False NotStarted");
+        awaitReport(noSchedule, "False OtherEffect");
+        assertThat(staying()).containsExactly("a");
+
+        world.cluster.edit(dryRun, tree -> tree.withObject("/spec/taint").put("effect", "NoExecute"));
+        awaitReport(dryRun, "False Completed 1 pod evicted");
+        assertThat(staying()).isEmpty();
+    }
+
+    @Test
+    void aRuleThatWasDeletedBeforeTheStartEvictsNothingThoughTheFeedLags() {
+        world.allocate(claim, "", world.pod("a", "n1", SHARED));
+        ResourceKey deleted = rule("deleted", "'deviceSelector':{},", "NoExecute");
+        world.cluster.holdFeed();
+        world.cluster.delete(deleted);
+        ResourceKey later = rule("later", "", "NoSchedule");
+        world.testKit.spawn(DeviceTaintEviction.create(world.context));
+        world.clock.advance(Duration.ofSeconds(1));
+        world.cluster.releaseFeed();
+        awaitReport(later, "False OtherEffect");
+        assertThat(staying()).containsExactly("a");
     }
 }

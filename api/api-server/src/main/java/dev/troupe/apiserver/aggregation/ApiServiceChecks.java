@@ -16,6 +16,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -45,6 +47,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final String AVAILABLE = "Available";
     static final String UNREACHABLE = "FailedDiscoveryCheck";
     private static final String MANAGER = "kube-aggregator";
+    private static final String STORAGE_MIGRATION = "v1.storagemigration.k8s.io";
 
     private final Aggregator aggregator;
     private final RemoteGroups groups;
@@ -143,10 +146,21 @@ public final class ApiServiceChecks implements Reconciler<String> {
                         object.key(), null, null, object.header().uid(), null, options())));
             }
         }
+        if (local.containsKey(STORAGE_MIGRATION) && hasOlderNodes()) {
+            local.remove(STORAGE_MIGRATION);
+        }
         local.forEach((name, wanted) -> writes.add(write(
                 new WriteRequest.Create(ResourceKey.clusterScoped(Resources.API_SERVICES, name), wanted, options()))));
         groups.retain(aggregator.entries());
         return ReconcileResult.all(writes);
+    }
+
+    private boolean hasOlderNodes() {
+        List<StoredObject> nodes =
+                context.feed().list(FeedFilter.of(Resources.NODES)).objects();
+        return !ClusterVersion.nodesWithout(
+                        ClusterFeature.KUBERNETES_1_37, nodes.stream().map(StoredObject::asNode))
+                .isEmpty();
     }
 
     private WriteOptions options() {

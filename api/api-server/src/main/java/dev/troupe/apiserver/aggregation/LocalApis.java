@@ -31,7 +31,8 @@ final class LocalApis {
             Map.entry("node.k8s.io", 16_300),
             Map.entry("discovery.k8s.io", 16_200),
             Map.entry("resource.k8s.io", 16_200),
-            Map.entry("flowcontrol.apiserver.k8s.io", 16_100));
+            Map.entry("flowcontrol.apiserver.k8s.io", 16_100),
+            Map.entry("storagemigration.k8s.io", 15_800));
 
     private static final Map<String, Integer> VERSIONS =
             Map.of("v1.", 1, "v2.autoscaling", 30, "v1.resource.k8s.io", 21, "v1.flowcontrol.apiserver.k8s.io", 21);

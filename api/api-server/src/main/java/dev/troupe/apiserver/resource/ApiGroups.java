@@ -31,7 +31,8 @@ final class ApiGroups {
             "node.k8s.io",
             "discovery.k8s.io",
             "resource.k8s.io",
-            "flowcontrol.apiserver.k8s.io");
+            "flowcontrol.apiserver.k8s.io",
+            "storagemigration.k8s.io");
 
     private ApiGroups() {}
 

@@ -32,6 +32,7 @@ public final class DeleteVerb implements AnsweringVerb {
             Resources.VOLUME_ATTACHMENTS,
             Resources.VOLUME_ATTRIBUTES_CLASSES,
             "deviceclasses.resource.k8s.io",
+            Resources.DEVICE_TAINT_RULES,
             "podtemplates",
             "resourceclaims.resource.k8s.io",
             "resourceclaimtemplates.resource.k8s.io",

@@ -49,8 +49,9 @@ public final class ClusterCopy implements AutoCloseable {
     /** A copy has settled when no pod, claim or node has changed for this long. */
     public static final Duration QUIET = Duration.ofMinutes(15);
 
-    /** Their controllers act on the time of day and on measurements, not on the change. */
-    private static final Set<String> NOT_RUN = Set.of(Resources.CRON_JOBS, Resources.HORIZONTAL_POD_AUTOSCALERS);
+    /** Their controllers act on the time of day, on measurements and on the form of stored objects, not on the change. */
+    private static final Set<String> NOT_RUN =
+            Set.of(Resources.CRON_JOBS, Resources.HORIZONTAL_POD_AUTOSCALERS, Resources.STORAGE_VERSION_MIGRATIONS);
 
     private final Config config;
     private final CopyLimits limits;

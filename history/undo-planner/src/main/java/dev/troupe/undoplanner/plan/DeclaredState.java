@@ -75,6 +75,8 @@ public final class DeclaredState {
         switch (key.resource()) {
             case Resources.NAMESPACES -> object.remove("spec");
             case Resources.PODS -> remove(spec, List.of("nodeName", "ephemeralContainers"));
+            // With its former time, a restored taint would evict pods without the wait that they tolerate.
+            case Resources.DEVICE_TAINT_RULES -> remove(spec.path("taint"), List.of("timeAdded"));
             case Resources.PERSISTENT_VOLUMES -> remove(spec, List.of("claimRef"));
             case Resources.PERSISTENT_VOLUME_CLAIMS -> {
                 remove(spec, List.of("volumeName"));

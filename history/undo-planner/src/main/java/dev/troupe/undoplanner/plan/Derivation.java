@@ -21,6 +21,7 @@ public final class Derivation {
             Resources.CERTIFICATE_SIGNING_REQUESTS,
             Resources.CSI_NODES,
             Resources.CSI_STORAGE_CAPACITIES,
+            Resources.STORAGE_VERSION_MIGRATIONS,
             Resources.VOLUME_ATTACHMENTS,
             Resources.VOLUME_COPIES,
             Resources.VOLUME_OPERATIONS,

@@ -138,11 +138,7 @@ final class ObjectReversal {
                             : "only administrators can read its former content"));
             return Optional.empty();
         }
-        if (versions.stream()
-                        .map(version -> Json.text(version.object(), "apiVersion"))
-                        .distinct()
-                        .count()
-                > 1) {
+        if (hasOtherFieldsNow(indexes)) {
             notes.accept(Note.lost(key, "it is stored in another version of its kind now, whose fields may differ"));
             return Optional.empty();
         }
@@ -150,6 +146,19 @@ final class ObjectReversal {
                         key, indexes.stream().map(authors::get).toList(), notes)
                 .reverse(
                         versions.stream().<JsonNode>map(ObjectVersion::declared).toList()));
+    }
+
+    private boolean hasOtherFieldsNow(List<Integer> indexes) {
+        List<ObjectNode> states =
+                indexes.stream().map(index -> timeline.at(index).declared()).toList();
+        for (int i = 1; i < states.size(); i++) {
+            boolean isConverted =
+                    !states.get(i).path("apiVersion").equals(states.get(i - 1).path("apiVersion"));
+            if (isConverted && (isSelected(indexes.get(i)) || !StorageVersionChange.keepsFields(states, i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Optional<Step> update() {

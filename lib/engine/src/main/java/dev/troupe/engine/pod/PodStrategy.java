@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class PodStrategy implements ResourceStrategy {
     private static final String SCHEDULED = "PodScheduled";
     private static final String EPHEMERAL = "ephemeralContainers";
+    private static final String CLAIM_STATUSES = "resourceClaimStatuses";
     private static final long DEFAULT_GRACE_SECONDS = 30;
 
     @Override
@@ -40,6 +41,15 @@ public final class PodStrategy implements ResourceStrategy {
     @Override
     public void prepareUpdate(ObjectNode current, ObjectNode next) {
         AdmittedFields.keep(current, next);
+    }
+
+    /** A client that does not know the claims of a pod must not remove them, or the node could not release their devices. */
+    @Override
+    public void prepareStatusUpdate(ObjectNode current, ObjectNode next) {
+        JsonNode claims = current.path("status").path(CLAIM_STATUSES);
+        if (!claims.isEmpty() && !next.path("status").hasNonNull(CLAIM_STATUSES)) {
+            Json.child(next, "status").set(CLAIM_STATUSES, claims.deepCopy());
+        }
     }
 
     @Override

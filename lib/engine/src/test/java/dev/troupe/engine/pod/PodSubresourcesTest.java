@@ -171,4 +171,12 @@ class PodSubresourcesTest {
                     assertThat(entry.path("fieldsV1")).isEqualTo(Json.read("{\"f:spec\":" + owned + "}"));
                 });
     }
+
+    @Test
+    void aStatusWithoutTheClaimsKeepsThem() {
+        ObjectNode pod = (ObjectNode) Json.read("{\"status\":{\"resourceClaimStatuses\":[{\"name\":\"gpu\"}]}}");
+        ObjectNode next = (ObjectNode) Json.read("{\"status\":{}}");
+        new PodStrategy().prepareStatusUpdate(pod, next);
+        assertThat(next).isEqualTo(pod);
+    }
 }

@@ -82,6 +82,7 @@ public enum Origin {
             "snapshot-api-controller",
             "snapshot-schedule-controller",
             "statefulset-controller",
+            "storage-version-migrator-controller",
             "taint-eviction-controller",
             "token-cleaner",
             "tokens-controller",

@@ -190,7 +190,7 @@ final class DeviceSearch {
     }
 
     private boolean isAvailable(DeviceRequest wanted, OfferedDevice device) {
-        return (wanted.admin() || !usage.isTaken(device)) && device.isToleratedBy(wanted.tolerations());
+        return (wanted.admin() || !usage.isTaken(device)) && device.isToleratedBy(wanted.tolerations(), table.rules());
     }
 
     /** What the request needs of each capacity; null if the device could not give it even when idle. */

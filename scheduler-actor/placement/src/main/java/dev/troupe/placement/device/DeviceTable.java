@@ -3,11 +3,13 @@ package dev.troupe.placement.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.select.TaintRule;
 import dev.troupe.placement.PodInfo;
 import dev.troupe.placement.ScalarResourceIndex;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,18 +17,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The devices, classes and claims of the cluster. Devices count as used by the allocations in the feed, and by <em>holds</em>:
+ * The devices, classes, taint rules and claims of the cluster. Devices count as used by the allocations in the feed, and by <em>holds</em>:
  * allocations that the scheduler has decided and the feed has not shown yet. For one thread.
  */
 public final class DeviceTable {
     /** The resources that it needs. */
-    public static final List<String> RESOURCES =
-            List.of(Resources.DEVICE_CLASSES, Resources.RESOURCE_SLICES, Resources.RESOURCE_CLAIMS);
+    public static final List<String> RESOURCES = List.of(
+            Resources.DEVICE_CLASSES,
+            Resources.DEVICE_TAINT_RULES,
+            Resources.RESOURCE_SLICES,
+            Resources.RESOURCE_CLAIMS);
 
     private final Pools pools = new Pools();
     private final GrantTotals usage = new GrantTotals();
     private final Map<String, DeviceClass> classes = new HashMap<>();
     private final Map<String, String> classOfResource = new HashMap<>();
+    private final Map<String, TaintRule> rules = new HashMap<>();
     private final Map<ResourceKey, DeviceClaim> claims = new HashMap<>();
     private final Map<String, Map<ResourceKey, DeviceClaim>> extendedClaims = new HashMap<>();
     private final Map<ResourceKey, Hold> holds = new HashMap<>();
@@ -40,6 +46,11 @@ public final class DeviceTable {
         attempt = null;
         switch (object.key().resource()) {
             case Resources.RESOURCE_SLICES -> pools.put(object);
+            case Resources.DEVICE_TAINT_RULES -> {
+                TaintRule rule = TaintRule.of(object.view());
+                TaintRule before = rules.put(object.key().name(), rule);
+                return before != null && !before.equals(rule);
+            }
             case Resources.DEVICE_CLASSES -> {
                 classes.put(object.key().name(), DeviceClass.of(object));
                 indexClasses();
@@ -56,6 +67,7 @@ public final class DeviceTable {
         attempt = null;
         switch (object.key().resource()) {
             case Resources.RESOURCE_SLICES -> pools.remove(object.key().name());
+            case Resources.DEVICE_TAINT_RULES -> rules.remove(object.key().name());
             case Resources.DEVICE_CLASSES -> {
                 classes.remove(object.key().name());
                 indexClasses();
@@ -219,6 +231,10 @@ public final class DeviceTable {
 
     DeviceClass deviceClass(String name) {
         return Objects.requireNonNull(classes.get(name), name);
+    }
+
+    Collection<TaintRule> rules() {
+        return rules.values();
     }
 
     Pools pools() {

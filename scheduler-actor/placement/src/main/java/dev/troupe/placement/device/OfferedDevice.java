@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.Taint;
+import dev.troupe.api.select.TaintRule;
 import dev.troupe.api.select.Toleration;
 import dev.troupe.expression.cost.CostBudget;
 import dev.troupe.expression.device.DeviceInput;
 import dev.troupe.expression.device.DeviceSelector;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +69,23 @@ final class OfferedDevice {
         return counters;
     }
 
-    boolean isToleratedBy(List<Toleration> tolerations) {
+    /** Whether a request tolerates the taints from the device's slice, and those of the rules that select it. */
+    boolean isToleratedBy(List<Toleration> tolerations, Collection<TaintRule> rules) {
         for (Taint taint : taints) {
-            if (taint.forbids() && tolerations.stream().noneMatch(toleration -> toleration.tolerates(taint))) {
+            if (excludes(taint, tolerations)) {
+                return false;
+            }
+        }
+        for (TaintRule rule : rules) {
+            if (rule.selects(id.pool().driver(), id.pool().name(), id.name()) && excludes(rule.taint(), tolerations)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean excludes(Taint taint, List<Toleration> tolerations) {
+        return taint.forbids() && tolerations.stream().noneMatch(toleration -> toleration.tolerates(taint));
     }
 
     /** @param name with its domain; a device may omit that of its driver */

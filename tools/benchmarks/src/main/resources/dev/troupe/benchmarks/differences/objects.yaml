@@ -100,6 +100,8 @@
 - {kind: CSINode, spec: {drivers: [{name: disk.example.com, nodeID: a}]}}
 - {kind: CSIStorageCapacity, storageClassName: $NAME, capacity: 1Gi}
 - {kind: DeviceClass, spec: {selectors: [{cel: {expression: "false"}}]}}
+- {kind: DeviceTaintRule, spec: {taint: {key: repair, effect: None}}}
+- {kind: StorageVersionMigration, spec: {resource: {group: example.com, resource: unknowns}}}
 - {kind: ResourceClaim, spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}}
 - {kind: ResourceClaimTemplate, spec: {spec: {devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}}}
 - kind: ResourceSlice

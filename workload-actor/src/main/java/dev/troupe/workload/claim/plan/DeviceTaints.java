@@ -67,14 +67,15 @@ public record DeviceTaints(
                     && Json.text(result, "pool").equals(pool)) {
                 List<Toleration> tolerations = Toleration.of(result.path("tolerations"));
                 for (Taint taint : byDevice.getOrDefault(Json.text(result, "device"), List.of())) {
-                    deadline(taint, tolerations).ifPresent(deadlines::add);
+                    deadline(taint, created, tolerations).ifPresent(deadlines::add);
                 }
             }
         }
         return deadlines.stream().min(Comparator.naturalOrder());
     }
 
-    private Optional<Instant> deadline(Taint taint, List<Toleration> tolerations) {
+    /** When a NoExecute taint stops being tolerated; empty for never. */
+    static Optional<Instant> deadline(Taint taint, Instant created, List<Toleration> tolerations) {
         Long shortest = null;
         for (Toleration toleration : tolerations) {
             if (toleration.tolerates(taint)) {

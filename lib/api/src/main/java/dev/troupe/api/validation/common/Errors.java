@@ -30,7 +30,7 @@ public final class Errors {
     }
 
     /** Whether the field, or a sibling of it in a list, had this value already. */
-    boolean isKept(Path path, String value) {
+    public boolean isKept(Path path, String value) {
         return before != null
                 && path.in(before)
                         .flatMap(old -> Stream.of(Fields.text(old), Fields.text(old, "ip")))

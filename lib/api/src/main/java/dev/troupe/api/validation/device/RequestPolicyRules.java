@@ -6,6 +6,7 @@ import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.common.ResourceQuantities;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Validates how much of a device's capacity a request may use: one of several values, or a value in a range. */
@@ -87,7 +88,7 @@ final class RequestPolicyRules {
             errors.invalid(minPath, min.toString(), "min is larger than capacity value: " + whole);
         }
         if (usual.compareTo(min) < 0) {
-            errors.invalid(minPath, usual.toString(), "default is less than min: " + min);
+            errors.invalid(path.child("default"), usual.toString(), "default is less than min: " + min);
         }
         Quantity max = ResourceQuantities.parse(range.path("max"));
         Path maxPath = path.child("max");
@@ -99,11 +100,11 @@ final class RequestPolicyRules {
                 errors.invalid(maxPath, max.toString(), "max is larger than capacity value: " + whole);
             }
             if (usual.compareTo(max) > 0) {
-                errors.invalid(maxPath, usual.toString(), "default is more than max: " + max);
+                errors.invalid(path.child("default"), usual.toString(), "default is more than max: " + max);
             }
         }
         Quantity step = ResourceQuantities.parse(range.path("step"));
-        if (step != null && step.value() > 0) {
+        if (step != null && isCountable(range, path, errors) && step.value() > 0) {
             Path stepPath = path.child("step");
             Quantity next = min.add(step);
             if (next.compareTo(whole) > 0) {
@@ -115,6 +116,25 @@ final class RequestPolicyRules {
                 multiple(max, min, step, stepPath, errors);
             }
         }
+    }
+
+    /** Steps are counted in numbers of 64 bits. A value that the slice has had before stays valid. */
+    private static boolean isCountable(JsonNode range, Path path, Errors errors) {
+        int known = errors.size();
+        for (String field : List.of("min", "max", "step")) {
+            Quantity value = ResourceQuantities.parse(range.path(field));
+            if (value == null || errors.isKept(path.child(field), value.toString())) {
+                continue;
+            }
+            if (field.equals("step") && value.signum() <= 0) {
+                errors.invalid(path.child(field), value.toString(), Errors.NOT_POSITIVE);
+            } else if (value.signum() < 0) {
+                errors.invalid(path.child(field), value.toString(), Errors.NEGATIVE);
+            } else if (value.compareTo(Quantity.of(Long.MAX_VALUE)) > 0) {
+                errors.invalid(path.child(field), value.toString(), "must not be larger than " + Long.MAX_VALUE);
+            }
+        }
+        return errors.size() == known;
     }
 
     private static void multiple(Quantity value, Quantity min, Quantity step, Path path, Errors errors) {

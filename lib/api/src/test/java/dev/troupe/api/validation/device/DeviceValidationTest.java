@@ -150,4 +150,19 @@ public class DeviceValidationTest {
                         "spec.devices[0].capacity[memory].requestPolicy.validRange.step: Invalid value: \"3Gi\": value"
                                 + " is not a multiple of a given step (4Gi) from (1Gi)");
     }
+
+    @Test
+    void refusesAStepThatCannotBeCountedUnlessTheSliceHasIt() {
+        ObjectNode shared = with(slice(), "/spec/devices/0/allowMultipleAllocations", "true");
+        with(
+                shared,
+                "/spec/devices/0/capacity/memory/requestPolicy",
+                "{default: '1', validRange: {min: '-1', step: '0'}}");
+        String range = "spec.devices[0].capacity[memory].requestPolicy.validRange.";
+        assertThat(create(shared))
+                .containsExactly(
+                        range + "min: Invalid value: \"-1\": must be greater than or equal to 0",
+                        range + "step: Invalid value: \"0\": must be greater than zero");
+        assertThat(update(shared, shared.deepCopy())).isEmpty();
+    }
 }
