@@ -22,10 +22,8 @@ record Before(JsonNode stored, ObjectNode normal) {
         // First, so that the other tree is a copy and needs no parsing.
         JsonNode stored = current.view();
         ObjectNode normal = tree(current, options, format);
-        // A custom object has the defaults of the version in which it is stored, and gets no others. But if a write of
-        // Troupe's own
-        // brings it to the storage version, that version's defaults are no change by the writer: they get no owner and
-        // no generation.
+        // A custom object has the defaults of the version in which it is stored. Only Troupe's own writes name no
+        // version. They add the storage version's defaults, which must not count as their change.
         if (!kind.isCustom() || options.version() == null) {
             format.complete(normal);
         }

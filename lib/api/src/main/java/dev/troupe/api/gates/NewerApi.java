@@ -21,9 +21,9 @@ public final class NewerApi {
 
     private static final Set<String> KINDS = Set.of(
             Resources.CLUSTER_TRUST_BUNDLES,
-            "devicetaintrules.resource.k8s.io",
+            Resources.DEVICE_TAINT_RULES,
             Resources.POD_CERTIFICATE_REQUESTS,
-            "storageversionmigrations.storagemigration.k8s.io");
+            Resources.STORAGE_VERSION_MIGRATIONS);
 
     private static final List<String> POD_SPEC_FIELDS =
             List.of("volumes[].projected.sources[].clusterTrustBundle", "volumes[].projected.sources[].podCertificate");
