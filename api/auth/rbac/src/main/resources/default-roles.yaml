@@ -128,6 +128,9 @@ roles:
   system:public-info-viewer:
     rules: ["get /healthz,/livez,/readyz,/version,/version/"]
     groups: [system:authenticated, system:unauthenticated]
+  system:cluster-trust-bundle-discovery:
+    rules: [read certificates.k8s.io clustertrustbundles]
+    groups: [system:serviceaccounts]
   system:service-account-issuer-discovery:
     rules:
       - get /.well-known/openid-configuration,/.well-known/openid-configuration/,/openid/v1/jwks,/openid/v1/jwks/
@@ -191,7 +194,8 @@ roles:
       - create,patch,update core,events.k8s.io events
       - create authentication.k8s.io tokenreviews
       - create authorization.k8s.io subjectaccessreviews,localsubjectaccessreviews
-      - read,create certificates.k8s.io certificatesigningrequests
+      - read,create certificates.k8s.io certificatesigningrequests,podcertificaterequests
+      - read certificates.k8s.io clustertrustbundles
       - get,create,update,patch,delete coordination.k8s.io leases
       - get,create,update,patch,delete storage.k8s.io csinodes
       - get storage.k8s.io volumeattachments
@@ -494,6 +498,15 @@ roles:
       - create authorization.k8s.io subjectaccessreviews
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/certificate-controller]
+  system:controller:kube-apiserver-serving-clustertrustbundle-publisher:
+    rules:
+      - attest certificates.k8s.io signers kubernetes.io/kube-apiserver-serving
+      - create,update,delete,list,watch certificates.k8s.io clustertrustbundles
+      - create,patch,update core,events.k8s.io events
+    accounts: [kube-system/kube-apiserver-serving-clustertrustbundle-publisher]
+  system:controller:podcertificaterequestcleaner:
+    rules: ["read,delete certificates.k8s.io podcertificaterequests"]
+    accounts: [kube-system/podcertificaterequestcleaner]
   system:controller:endpoint-controller:
     rules:
       - read core services,pods
@@ -553,6 +566,14 @@ roles:
       - read,patch core secrets troupe-service-account-keys
       - read,patch core configmaps troupe-service-account-key-ids
     accounts: [kube-system/service-account-key-controller]
+  system:controller:pod-certificate-signer:
+    rules:
+      - create core secrets
+      - read,update core secrets troupe-pod-ca
+      - read,create,update certificates.k8s.io clustertrustbundles
+      - patch certificates.k8s.io podcertificaterequests/status
+      - attest,sign certificates.k8s.io signers troupe.dev/pod
+    accounts: [kube-system/pod-certificate-signer]
   system:controller:custom-resource-definition-controller:
     rules:
       - read,update,patch apiextensions.k8s.io customresourcedefinitions,customresourcedefinitions/status

@@ -6,8 +6,11 @@ singular: clustertrustbundle
 namespaced: false
 schema: io.k8s.api.certificates.v1.ClusterTrustBundle
 selectableFields: [spec.signerName]
+updatesNeedVersion: true
 code:
-  validation: dev.troupe.api.validation.common.KindValidation#SUBDOMAIN_NAMES
+  validation: dev.troupe.api.validation.access.TrustBundleValidation
+  printer: dev.troupe.apiserver.table.AccessPrinters#trustBundle
+  strategy: dev.troupe.resource.rbac.TrustBundleStrategy
 types:
 - name: io.k8s.api.certificates.v1.ClusterTrustBundle
   description: CA certificates that pods can mount. Every service account may read them.

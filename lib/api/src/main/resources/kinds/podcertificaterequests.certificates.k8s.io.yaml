@@ -8,8 +8,15 @@ schema: io.k8s.api.certificates.v1.PodCertificateRequest
 selectableFields: [spec.signerName, spec.podName, spec.nodeName]
 subresources:
 - {name: status, group: certificates.k8s.io, version: v1, kind: PodCertificateRequest, verbs: [get, patch, update]}
+updatesNeedVersion: true
+fields:
+  keptByStatus: [labels, annotations, finalizers, ownerReferences]
 code:
-  validation: dev.troupe.api.validation.common.KindValidation#SUBDOMAIN_NAMES
+  defaults: dev.troupe.api.defaults.CertificateDefaults#podRequest
+  validation: dev.troupe.api.validation.access.PodCertificateRequestValidation
+  printer: dev.troupe.apiserver.table.AccessPrinters#podCertificateRequest
+  strategy: dev.troupe.admission.certificate.PodCertificateRequestStrategy
+  controller: dev.troupe.certificates.pod.PodCertificateRequestController
 types:
 - name: io.k8s.api.certificates.v1.PodCertificateRequest
   description: A node's request for a certificate for one of its pods. Nodes make these for projected volumes with a podCertificate.

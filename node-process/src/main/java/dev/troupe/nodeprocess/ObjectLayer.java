@@ -11,6 +11,7 @@ import dev.troupe.apiserver.ApiServerSettings;
 import dev.troupe.apiserver.audit.WriteAudit;
 import dev.troupe.apiserver.eviction.EvictionClient;
 import dev.troupe.authentication.Tokens;
+import dev.troupe.certificates.pod.PodSigner;
 import dev.troupe.cluster.bootstrap.ExpectedJournal;
 import dev.troupe.cluster.failover.EntityLease;
 import dev.troupe.cluster.failover.MemberRemoval;
@@ -125,7 +126,7 @@ public record ObjectLayer(
                 system,
                 kinds,
                 strategiesOf(config, feed, context, access),
-                controllersOf(system, kinds, metrics, adapters),
+                controllersOf(system, kinds, metrics, adapters, podSigner(config, access)),
                 context::join,
                 persistence.journal(),
                 persistence.feed()::head,
@@ -199,12 +200,18 @@ public record ObjectLayer(
             ActorSystem<?> system,
             Kinds kinds,
             CompletableFuture<ResourceMetrics> metrics,
-            CompletableFuture<MetricAdapters> adapters) {
+            CompletableFuture<MetricAdapters> adapters,
+            PodSigner podSigner) {
         return KindRegistry.controllers(
                 kinds,
                 nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
                 (caller, query) -> adapters.thenCompose(answering -> answering.read(caller, query)),
-                NodeLeaseSetup.defaultStopAfter(system));
+                NodeLeaseSetup.defaultStopAfter(system),
+                podSigner);
+    }
+
+    private static PodSigner podSigner(Config config, AccessControl access) {
+        return new PodSigner(config.getString("troupe.node.cluster-domain"), access.cipher());
     }
 
     ChangeFeed feed() {

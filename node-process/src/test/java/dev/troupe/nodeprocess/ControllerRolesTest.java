@@ -84,6 +84,16 @@ class ControllerRolesTest {
                     "PolicyStatusController", List.of("system:controller:validatingadmissionpolicy-status-controller")),
             Map.entry("FrontProxyCertificate", List.of("system:controller:front-proxy-controller")),
             Map.entry("RootCaPublisher", List.of("system:controller:root-ca-cert-publisher")),
+            Map.entry(
+                    "TrustBundlePublisher",
+                    List.of(
+                            "system:controller:kube-apiserver-serving-clustertrustbundle-publisher",
+                            "system:controller:pod-certificate-signer")),
+            Map.entry(
+                    "PodCertificateReconciler",
+                    List.of(
+                            "system:controller:pod-certificate-signer",
+                            "system:controller:podcertificaterequestcleaner")),
             Map.entry("KeyRotation", List.of("system:controller:service-account-key-controller")),
             Map.entry("TokenSecretController", List.of("system:controller:tokens-controller")),
             Map.entry("CertificateSigner", List.of("system:controller:certificate-controller")),

@@ -108,6 +108,7 @@ public final class NodeRestriction implements ObjectClient {
                 }
                 yield request;
             }
+            case Resources.POD_CERTIFICATE_REQUESTS -> new NodePodCertificates(feed, roles).check(node, request);
             case Resources.RESOURCE_SLICES -> devices.ofSlice(node, request);
             case Resources.SERVICE_ACCOUNTS -> ofToken(node, request);
             // Questions about oneself are no objects; everything else is not a node's to write.

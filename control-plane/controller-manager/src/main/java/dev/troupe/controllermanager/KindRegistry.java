@@ -5,6 +5,7 @@ import dev.troupe.api.KindDefinition.Code;
 import dev.troupe.api.KindParts;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.StopAfter;
+import dev.troupe.certificates.pod.PodSigner;
 import dev.troupe.dns.DnsConfigMaps;
 import dev.troupe.engine.Allocator;
 import dev.troupe.engine.ResourceStrategy;
@@ -50,10 +51,12 @@ public final class KindRegistry {
      * @param metrics the usage of pods, for autoscalers
      * @param adapters their other metrics
      * @param stopAfter the default for pods of StatefulSets
+     * @param podSigner answers the requests for certificates of pods
      */
     public static Map<String, Controller> controllers(
-            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter) {
-        return byResource(Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter));
+            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter, PodSigner podSigner) {
+        return byResource(
+                Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter, podSigner));
     }
 
     /** The resources whose objects have controllers. */

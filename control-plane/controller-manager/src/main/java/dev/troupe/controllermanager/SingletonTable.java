@@ -11,9 +11,11 @@ import dev.troupe.apiserver.aggregation.FrontProxyCertificate;
 import dev.troupe.apiserver.audit.WriteAudit;
 import dev.troupe.authorization.Authorizer;
 import dev.troupe.certificates.CertificateSigner;
+import dev.troupe.certificates.pod.TrustBundlePublisher;
 import dev.troupe.certificates.rotation.CaRotationAgent;
 import dev.troupe.cluster.bootstrap.NetworkPart;
 import dev.troupe.cluster.nodelifecycle.TerminatedPods;
+import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controllermanager.SingletonSpec.Scope;
 import dev.troupe.dns.DnsRulesController;
 import dev.troupe.ingresscertificates.IngressCertificateController;
@@ -27,6 +29,7 @@ import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.object.ControlNodeCipher;
+import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
 import dev.troupe.resource.ObjectSharding;
 import dev.troupe.resource.custom.DefinitionController;
@@ -72,6 +75,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
 /** All controllers that run once in a cluster. Control nodes, plans and the simulator start theirs from this table. */
@@ -212,7 +216,7 @@ public final class SingletonTable {
                         "service-account-tokens",
                         CLUSTER_ONLY,
                         context -> TokenSecretController.create(context, node().tokens(), authority(context))),
-                row("root-ca-publisher", CLUSTER_ONLY, context -> RootCaPublisher.create(context, authority(context))),
+                row("root-ca-publisher", CLUSTER_ONLY, this::publishers),
                 row(
                         "front-proxy-certificate",
                         CLUSTER_ONLY,
@@ -252,6 +256,17 @@ public final class SingletonTable {
     private Behavior<?> volumeBackups(Controller.Context context) {
         Path data = Path.of(config.getString("troupe.machine.data"));
         return VolumeBackupController.create(context, RestoredCluster.revision(data));
+    }
+
+    /** The publisher of trust bundles is a child, because older control nodes would not host a singleton of its own. */
+    private Behavior<?> publishers(Controller.Context context) {
+        Behavior<?> bundles = Behaviors.supervise(
+                        TrustBundlePublisher.create(context, authority(context), node().cipher()))
+                .onFailure(BackOff.USUAL.restart());
+        return Behaviors.<ReconcileLoop.Message>setup(actor -> {
+            actor.spawn(bundles, "trust-bundles");
+            return RootCaPublisher.create(context, authority(context));
+        });
     }
 
     private Supplier<String> authority(Controller.Context context) {

@@ -8,6 +8,7 @@ import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
 import dev.troupe.apiserver.table.TablePrinters;
+import dev.troupe.certificates.pod.PodSigner;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.InMemoryCluster;
@@ -51,7 +52,8 @@ class KindRegistryTest {
                                 kinds,
                                 nodes -> CompletableFuture.completedFuture(List.of()),
                                 (_, _) -> CompletableFuture.completedFuture(List.of()),
-                                StopAfter.NEVER)
+                                StopAfter.NEVER,
+                                PodSigner.NONE)
                         .keySet())
                 .isEqualTo(KindRegistry.controlled(kinds))
                 .contains(Resources.DEPLOYMENTS)

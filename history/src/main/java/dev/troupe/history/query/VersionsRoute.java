@@ -44,7 +44,8 @@ import java.util.stream.Collectors;
 public final class VersionsRoute implements HistoryRoute {
     private static final int MAX_MEBIBYTES = 64;
     private static final long MAX_BYTES = MAX_MEBIBYTES * 1024L * 1024;
-    private static final Set<String> NEVER_DECLARED = Set.of(Resources.EVENTS, Resources.LEASES);
+    private static final Set<String> NEVER_DECLARED =
+            Set.of(Resources.EVENTS, Resources.LEASES, Resources.POD_CERTIFICATE_REQUESTS);
 
     private final HistoryParts parts;
 

@@ -165,6 +165,7 @@ final class ObjectUpdate {
     /** Refuses what the strategy finds invalid. Returns the decision to allocate what the object lacks, or null. */
     private @Nullable Decision validateAndAllocate(ObjectNode old, ObjectNode next, WriteAttempt attempt) {
         if (attempt.request().subresource().equals(STATUS)) {
+            Preconditions.requireValid(kind, attempt.key(), strategy.validateStatus(old, next, attempt.now()));
             return null;
         }
         Preconditions.requireValid(kind, attempt.key(), strategy.validate(old, next));

@@ -54,6 +54,11 @@ public interface ResourceStrategy {
         return List.of();
     }
 
+    /** As {@link #validate}, for a write of the status. */
+    default List<FieldError> validateStatus(JsonNode before, JsonNode next, Instant now) {
+        return List.of();
+    }
+
     /** Warnings for the client about a valid object. Parameters as those of {@link #validate}. */
     default List<String> warnings(@Nullable JsonNode before, JsonNode next) {
         return List.of();

@@ -128,8 +128,11 @@ final class RevocationWriter {
                 last,
                 secret ? EntryCodec.ERASED : EntryCodec.VERSION,
                 new JournalEntry(ChangeType.DELETED, event(new DomainEvent.Deleted(), null, "delete"), object));
+        String revoked = key.equals(TroupeState.POD_CA) ? "the CA for pods" : "tokens";
         report.add(key.path()
-                + (secret ? ". Its later deletion has revoked tokens" : ". This rotation of the CA has ended since"));
+                + (secret
+                        ? ". Its later deletion has revoked " + revoked
+                        : ". This rotation of the CA has ended since"));
     }
 
     /** @param uids of the later deletions. Another uid is that of a predecessor, or of another cluster's Secret */

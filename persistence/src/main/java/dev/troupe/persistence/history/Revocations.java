@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What a restoration must not take back, collected from all journals that it can read: revoked certificates, the deletion of tokens
- * and of the keys of service accounts, and the end of a rotation of the CA (ADR 97).
+ * and of the keys of service accounts and of the CA for pods, and the end of a rotation of the CA (ADR 97).
  */
 final class Revocations {
     private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
@@ -43,6 +43,7 @@ final class Revocations {
                     Resources.SECRETS, TroupeState.SIGNING_KEYS.namespace(), TroupeState.JOIN_TOKEN_PREFIX)
             .path();
     private static final String KEYS = TroupeState.SIGNING_KEYS.path();
+    private static final String POD_CA = TroupeState.POD_CA.path();
     private static final String ROTATION = CaRotationKeys.CONFIG_MAP.path();
     private static final String ROWS = "SELECT ordering, persistence_id, event_ser_manifest, event_payload"
             + " FROM event_journal WHERE persistence_id IN (?, ?) OR (starts_with(persistence_id, ?)"
@@ -130,7 +131,7 @@ final class Revocations {
         if (payload.length == 0 || payload[0] != 'D') {
             return;
         }
-        if (id.equals(KEYS) || id.equals(ROTATION) || id.startsWith(TOKENS)) {
+        if (id.equals(KEYS) || id.equals(POD_CA) || id.equals(ROTATION) || id.startsWith(TOKENS)) {
             deletions.merge(id, revision, Math::max);
         } else {
             String uid = RowCipher.isEncrypted(manifest)

@@ -12,7 +12,6 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
-import dev.troupe.rbac.AccessAttributes;
 import dev.troupe.rbac.RbacIndex;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,11 +33,11 @@ public final class CertificateRequestStrategy implements ResourceStrategy {
         Optional<String> flaw(String request);
     }
 
-    private final RbacIndex roles;
+    private final SignerRights rights;
     private final RequestCheck check;
 
     public CertificateRequestStrategy(RbacIndex roles, RequestCheck check) {
-        this.roles = roles;
+        this.rights = new SignerRights(roles);
         this.check = check;
     }
 
@@ -123,7 +122,7 @@ public final class CertificateRequestStrategy implements ResourceStrategy {
 
     @Override
     public void authorize(UserInfo caller, @Nullable StoredObject stored, StoredObject written) {
-        if (stored == null || caller.groups().contains(RbacStrategy.MASTERS)) {
+        if (stored == null) {
             return;
         }
         ResourceKey key = written.key();
@@ -135,21 +134,12 @@ public final class CertificateRequestStrategy implements ResourceStrategy {
         boolean signed = !before.path("status")
                 .path("certificate")
                 .equals(next.path("status").path("certificate"));
-        if (decided && !may(caller, "approve", signer)) {
+        if (decided && !rights.allow(caller, "approve", signer)) {
             throw ApiException.forbidden(
                     key, "user not permitted to approve requests with signerName \"" + signer + '"');
         }
-        if (signed && !may(caller, "sign", signer)) {
+        if (signed && !rights.allow(caller, "sign", signer)) {
             throw ApiException.forbidden(key, "user not permitted to sign requests with signerName \"" + signer + '"');
         }
-    }
-
-    /** Also accepts a rule for all signers of the domain. */
-    private boolean may(UserInfo caller, String verb, String signer) {
-        String domain = signer.substring(0, signer.indexOf('/') + 1) + '*';
-        return List.of(signer, domain).stream()
-                .anyMatch(name -> roles.allowedBy(
-                                caller, "", AccessAttributes.resource(verb, "certificates.k8s.io", "signers", "", name))
-                        .isPresent());
     }
 }

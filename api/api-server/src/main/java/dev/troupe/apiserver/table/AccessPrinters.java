@@ -7,8 +7,9 @@ import dev.troupe.api.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Tables of roles, their bindings and certificate requests. */
+/** Tables of roles, their bindings, certificate requests and trust bundles. */
 final class AccessPrinters {
     private AccessPrinters() {}
 
@@ -71,6 +72,45 @@ final class AccessPrinters {
                 .add(Json.text(spec, "username"))
                 .add(seconds.isNumber() ? Age.shortened(Duration.ofSeconds(seconds.asLong())) : PrinterFields.NONE)
                 .add(condition(request));
+    }
+
+    /** SIGNERNAME. */
+    static TablePrinter trustBundle() {
+        return new CellPrinter(
+                List.of(TableColumn.objectName(), TableColumn.text("SignerName", "The signer of these CAs.")),
+                (cells, bundle) -> cells.add(PrinterFields.name(bundle))
+                        .add(PrinterFields.orElse(bundle.path("spec").path("signerName"), PrinterFields.NONE)));
+    }
+
+    /** PODNAME, SERVICEACCOUNTNAME, NODENAME, SIGNERNAME, STATE; wide: UNVERIFIEDUSERANNOTATIONS. */
+    static TablePrinter podCertificateRequest() {
+        return new CellPrinter(
+                List.of(
+                        TableColumn.objectName(),
+                        TableColumn.text("PodName", "The pod that gets the certificate."),
+                        TableColumn.text("ServiceAccountName", "The pod's service account."),
+                        TableColumn.text("NodeName", "The pod's node."),
+                        TableColumn.text("SignerName", "The signer that the request is for."),
+                        TableColumn.text("State", "Pending, Issued, Denied or Failed."),
+                        TableColumn.wide("UnverifiedUserAnnotations", "What the pod's author tells the signer.")),
+                AccessPrinters::podCertificateRequest);
+    }
+
+    private static void podCertificateRequest(ArrayNode cells, JsonNode request) {
+        JsonNode spec = request.path("spec");
+        String annotations = spec.path("unverifiedUserAnnotations")
+                .propertyStream()
+                .map(annotation ->
+                        annotation.getKey() + '=' + annotation.getValue().asText())
+                .sorted()
+                .collect(Collectors.joining(","));
+        cells.add(PrinterFields.name(request))
+                .add(Json.text(spec, "podName"))
+                .add(Json.text(spec, "serviceAccountName"))
+                .add(Json.text(spec, "nodeName"))
+                .add(Json.text(spec, "signerName"))
+                .add(PrinterFields.orElse(request.at("/status/conditions/0/type"), "Pending"))
+                .add(annotations.isEmpty() ? PrinterFields.NONE : annotations);
     }
 
     private static String condition(JsonNode request) {

@@ -16,13 +16,14 @@ import java.util.function.Consumer;
 
 /** What workers get of the cluster, kept once for all of them. For one thread. */
 final class WorkerObjects {
-    /** Resources that every node needs completely: for the routing of Services, for DNS, and for network policies. */
+    /** Resources that every node needs completely: for the routing of Services, for DNS, for network policies, and for volumes. */
     private static final List<String> WHOLE = List.of(
             Resources.SERVICES,
             Resources.ENDPOINT_SLICES,
             Resources.SERVICE_CIDRS,
             Resources.IP_ADDRESS_POOLS,
             Resources.BGP_PEERS,
+            Resources.CLUSTER_TRUST_BUNDLES,
             Resources.NETWORK_POLICIES,
             Resources.INGRESS_CLASSES,
             Resources.INGRESSES,
@@ -31,6 +32,10 @@ final class WorkerObjects {
             Gateways.GATEWAYS,
             Gateways.HTTP_ROUTES,
             Gateways.GRPC_ROUTES);
+
+    /** Resources whose objects only the node in their {@code spec.nodeName} needs. */
+    private static final List<String> BOUND = List.of(
+            Resources.POD_CERTIFICATE_REQUESTS, Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES, Resources.PODS);
 
     /** What all workers get. */
     final SharedLog common = new SharedLog();
@@ -48,7 +53,7 @@ final class WorkerObjects {
     private final Map<ResourceKey, Change> changedSlices = new LinkedHashMap<>();
     private long bgpChanges;
 
-    /** @param ownChanged gets the name of a node whose Node, pod, ResourceSlice or VolumeCopy has changed */
+    /** @param ownChanged gets the name of a node if one of the objects in {@link #of} has changed */
     WorkerObjects(ChangeFeed feed, Consumer<String> ownChanged) {
         this.feed = feed;
         this.ownChanged = ownChanged;
@@ -62,7 +67,7 @@ final class WorkerObjects {
         WHOLE.forEach(resource -> filters.add(FeedFilter.of(resource)));
         filters.add(FeedFilter.of(Resources.NAMESPACES));
         filters.add(FeedFilter.of(Resources.NODES));
-        for (String resource : List.of(Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES, Resources.PODS)) {
+        for (String resource : BOUND) {
             filters.add(FeedFilter.of(resource)
                     .matching(object -> !object.header().nodeName().isEmpty()));
         }
@@ -84,7 +89,8 @@ final class WorkerObjects {
                 changedSlices.put(key, change);
                 return true;
             }
-            case Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES -> bound(change);
+            case Resources.POD_CERTIFICATE_REQUESTS, Resources.RESOURCE_SLICES, Resources.VOLUME_COPIES ->
+                bound(change);
             case Resources.PODS -> {
                 bound(change);
                 if (gone) {
@@ -172,7 +178,7 @@ final class WorkerObjects {
         references.update();
     }
 
-    /** The Node, pods, ResourceSlices and VolumeCopies of a node. */
+    /** The Node of a node, and its objects of the {@link #BOUND} resources. */
     Map<ResourceKey, StoredObject> of(String node) {
         return byNode.getOrDefault(node, Map.of());
     }

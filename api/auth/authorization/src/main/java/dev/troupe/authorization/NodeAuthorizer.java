@@ -55,6 +55,7 @@ public final class NodeAuthorizer {
         return switch (info.groupResource()) {
             case Resources.NODES -> aboutNodes(node, info, query);
             case Resources.PODS -> aboutPods(node, info, query);
+            case Resources.POD_CERTIFICATE_REQUESTS -> aboutCertificateRequests(node, info, query);
             case Resources.CONFIG_MAPS, Resources.SECRETS, Resources.SERVICE_ACCOUNTS ->
                 aboutReferences(node, info, query);
             case Resources.PERSISTENT_VOLUME_CLAIMS -> aboutClaims(node, info, query);
@@ -77,6 +78,7 @@ public final class NodeAuthorizer {
                     Resources.ENDPOINT_SLICES,
                     Resources.NETWORK_POLICIES,
                     Resources.RUNTIME_CLASSES,
+                    Resources.CLUSTER_TRUST_BUNDLES,
                     Resources.CSI_DRIVERS,
                     Resources.INGRESSES,
                     Resources.INGRESS_CLASSES ->
@@ -125,7 +127,7 @@ public final class NodeAuthorizer {
             case "" ->
                 switch (verb) {
                     case "create", "delete" -> Optional.empty();
-                    case "get" -> aboutPod(node, info);
+                    case "get" -> aboutOwn(node, info);
                     case "list", "watch" ->
                         allowedIf(
                                 DemandedField.of(query, "spec.nodeName").equals(node),
@@ -138,15 +140,30 @@ public final class NodeAuthorizer {
         };
     }
 
-    /** Reviews may omit the pod's name, as {@code kubectl auth can-i get pods} does. */
-    private Optional<String> aboutPod(String node, RequestInfo info) {
+    private Optional<String> aboutCertificateRequests(String node, RequestInfo info, Query query) {
+        if (!info.subresource().isEmpty()) {
+            return Optional.of("nodes may not access the status subresource of PodCertificateRequests");
+        }
+        return switch (info.verb()) {
+            case "create" -> Optional.empty();
+            case "get" -> aboutOwn(node, info);
+            case "list", "watch" ->
+                allowedIf(
+                        DemandedField.of(query, "spec.nodeName").equals(node),
+                        "can only list/watch podcertificaterequests with nodeName field selector");
+            default -> Optional.of("nodes may not " + info.verb() + " podcertificaterequests");
+        };
+    }
+
+    /** For objects with {@code spec.nodeName}. Reviews may omit the name, as {@code kubectl auth can-i get pods} does. */
+    private Optional<String> aboutOwn(String node, RequestInfo info) {
         if (info.name().isEmpty()) {
             return Optional.of(NO_NAME);
         }
-        ResourceKey key = new ResourceKey(Resources.PODS, info.namespace(), info.name());
+        ResourceKey key = new ResourceKey(info.groupResource(), info.namespace(), info.name());
         return allowedIf(
                 feed.find(key)
-                        .filter(pod -> pod.header().nodeName().equals(node))
+                        .filter(object -> object.header().nodeName().equals(node))
                         .isPresent(),
                 unrelated(node));
     }

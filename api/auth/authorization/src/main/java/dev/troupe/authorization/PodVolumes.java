@@ -24,6 +24,17 @@ public record PodVolumes(ChangeFeed feed) {
                 .map(StoredObject::tree);
     }
 
+    /** Whether a volume of the pod needs a certificate of this signer. */
+    public static boolean needCertificate(StoredObject pod, String signer) {
+        return pod.view()
+                .path("spec")
+                .path("volumes")
+                .valueStream()
+                .flatMap(volume -> volume.at("/projected/sources").valueStream())
+                .anyMatch(source ->
+                        Json.text(source.path("podCertificate"), "signerName").equals(signer));
+    }
+
     /**
      * Whether a volume of the pod, or the CSI driver of one, needs a token for this audience.
      *

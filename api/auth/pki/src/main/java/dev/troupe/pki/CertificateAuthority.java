@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.DERUTF8String;
@@ -43,7 +44,7 @@ public final class CertificateAuthority {
     /** Certificates are valid from a little before their creation, because clocks of machines differ. */
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
-    private static final ExtendedKeyUsage NODE_PURPOSES =
+    private static final ExtendedKeyUsage SERVER_AND_CLIENT =
             new ExtendedKeyUsage(new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth});
 
     private static final int SERIAL_BITS = 127;
@@ -142,12 +143,12 @@ public final class CertificateAuthority {
      * @param names the DNS names and IP addresses of the node
      */
     Identity node(String user, List<String> groups, List<String> names, Instant now) {
-        return leaf(name(user, groups), NODE_PURPOSES, alternativeNames(names), now);
+        return leaf(name(user, groups), SERVER_AND_CLIENT, alternativeNames(names), now);
     }
 
     /** Works like {@link #node}, for a key that is stored elsewhere. */
     X509Certificate nodeCertificate(PublicKey key, String user, List<String> groups, List<String> names, Instant now) {
-        return certificate(name(user, groups), NODE_PURPOSES, alternativeNames(names), key, now);
+        return certificate(name(user, groups), SERVER_AND_CLIENT, alternativeNames(names), key, now);
     }
 
     /**
@@ -183,6 +184,20 @@ public final class CertificateAuthority {
                 request.key(),
                 now,
                 lifetime.compareTo(LEAF_LIFETIME) > 0 ? LEAF_LIFETIME : lifetime);
+    }
+
+    /**
+     * Issues a pod's certificate, for servers and clients.
+     *
+     * @param names the DNS names and IP addresses of the pod
+     */
+    public X509Certificate pod(
+            PublicKey key, String commonName, String uri, List<String> names, Instant notBefore, Instant notAfter) {
+        List<GeneralName> all = new ArrayList<>(alternativeNames(names));
+        all.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
+        Instant issued = notBefore.plus(CLOCK_SKEW);
+        return certificate(
+                name(commonName, List.of()), SERVER_AND_CLIENT, all, key, issued, Duration.between(issued, notAfter));
     }
 
     private static List<GeneralName> alternativeNames(List<String> names) {

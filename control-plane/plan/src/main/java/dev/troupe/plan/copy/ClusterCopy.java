@@ -50,7 +50,8 @@ public final class ClusterCopy implements AutoCloseable {
     public static final Duration QUIET = Duration.ofMinutes(15);
 
     /** Their controllers act on the time of day and on measurements, not on the change. */
-    private static final Set<String> NOT_RUN = Set.of(Resources.CRON_JOBS, Resources.HORIZONTAL_POD_AUTOSCALERS);
+    private static final Set<String> NOT_RUN =
+            Set.of(Resources.CRON_JOBS, Resources.HORIZONTAL_POD_AUTOSCALERS, Resources.POD_CERTIFICATE_REQUESTS);
 
     private final Config config;
     private final CopyLimits limits;

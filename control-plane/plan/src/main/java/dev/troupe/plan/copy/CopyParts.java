@@ -5,6 +5,7 @@ import dev.troupe.admission.CopyHooks;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.StopAfter;
 import dev.troupe.authorization.Authorizer;
+import dev.troupe.certificates.pod.PodSigner;
 import dev.troupe.controllermanager.KindRegistry;
 import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.engine.ResourceStrategy;
@@ -64,7 +65,7 @@ public record CopyParts(
                         ranges.clusterIps(() -> context.get().feed()),
                         ranges.dns(config, () -> context.get().feed()),
                         roles),
-                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter),
+                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter, PodSigner.NONE),
                 clock);
     }
 }

@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class Derivation {
             Resources.CERTIFICATE_SIGNING_REQUESTS,
             Resources.CSI_NODES,
             Resources.CSI_STORAGE_CAPACITIES,
+            Resources.POD_CERTIFICATE_REQUESTS,
             Resources.VOLUME_ATTACHMENTS,
             Resources.VOLUME_COPIES,
             Resources.VOLUME_OPERATIONS,
@@ -53,6 +55,7 @@ public final class Derivation {
     static Optional<String> makerOf(ResourceKey key, JsonNode object) {
         ObjectMetaView metadata = ObjectMetaView.of(object);
         boolean derived = switch (key.resource()) {
+            case Resources.CLUSTER_TRUST_BUNDLES -> OwnTrustBundles.contains(key);
             case Resources.CONFIG_MAPS -> key.name().equals("kube-root-ca.crt");
             case Resources.ENDPOINTS -> metadata.labels().containsKey("endpoints.kubernetes.io/managed-by");
             case Resources.PERSISTENT_VOLUMES ->

@@ -19,6 +19,9 @@ public final class TroupeState {
     public static final ResourceKey SIGNING_KEYS =
             new ResourceKey(Resources.SECRETS, NAMESPACE, "troupe-service-account-keys");
 
+    /** The CA that signs the certificates of pods. Its deletion replaces that CA. */
+    public static final ResourceKey POD_CA = new ResourceKey(Resources.SECRETS, NAMESPACE, "troupe-pod-ca");
+
     private static final Set<String> WITHOUT_PREFIX =
             Set.of("extension-apiserver-authentication", "front-proxy-client");
 
