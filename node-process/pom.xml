@@ -101,6 +101,13 @@
     </dependency>
     <dependency>
       <groupId>dev.troupe</groupId>
+      <artifactId>api-server</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.troupe</groupId>
       <artifactId>testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -367,6 +367,25 @@ spec:
   expirationSeconds: 3600
   usages: [client auth]
 ---
+apiVersion: certificates.k8s.io/v1
+kind: ClusterTrustBundle
+metadata: {name: sample}
+spec:
+  trustBundle: "-----BEGIN CERTIFICATE-----\nMIIBeDCCAR2gAwIBAgIUGs+QPeshWgbBmIwaxeejORygNFYwCgYIKoZIzj0EAwIw\nETEPMA0GA1UEAwwGc2FtcGxlMB4XDTI3MDEwNDE2MTYxM1oXDTM3MDEwMTE2MTYx\nM1owETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE\nRjHQw/zQVud75/zx0jwA2FqWl6LDbDwpQ6GdUG1Nd49mi/UZR2SteALAotcvrRcD\no6SELAN8rq4mTk9YSDqtK6NTMFEwHQYDVR0OBBYEFMIFupoQbo9I/G+Eo+MhdXBb\nOly9MB8GA1UdIwQYMBaAFMIFupoQbo9I/G+Eo+MhdXBbOly9MA8GA1UdEwEB/wQF\nMAMBAf8wCgYIKoZIzj0EAwIDSQAwRgIhANIMGTBBEuu/5T7kO3kd9R6OKN2DbBqZ\nmoqQLDzFMWLNAiEA0SxFrH01MxzWwmQie/oeLbDOvDzEp9Hj/VbHn+M9R8o=\n-----END CERTIFICATE-----\n"
+---
+apiVersion: certificates.k8s.io/v1
+kind: PodCertificateRequest
+metadata: {name: sample, namespace: default}
+spec:
+  signerName: example.com/none
+  podName: web
+  podUID: a
+  serviceAccountName: default
+  serviceAccountUID: b
+  nodeName: none
+  nodeUID: c
+  stubPKCS10Request: MIG5MGICAQAwADBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABEYx0MP80Fbne+f88dI8ANhalpeiw2w8KUOhnVBtTXePZov1GUdkrXgCwKLXL60XA6OkhCwDfK6uJk5PWEg6rSugADAKBggqhkjOPQQDAgNHADBEAiBUzI/bRYCArgzAJSvsunDX/qhO7K8cWYajgzlCeqGtkQIgGbR62vF710gNahTk1Z6+PbEfCPmMwS4i6NPhJyp1Igo=
+---
 apiVersion: v1
 kind: LimitRange
 metadata: {name: sample, namespace: default}

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.undoplanner.plan.Action;
 import dev.troupe.undoplanner.plan.DeclaredDifferences;
@@ -354,5 +356,17 @@ class UndoPlannerTest {
                 .map(RegainedAccess::named)
                 .flatExtracting(Step::warnings)
                 .containsExactly("gives access back: revoked certificates of thief are valid again");
+    }
+
+    @Test
+    void bringsBackTheTrustBundlesOfUsersButNoRequestsOfNodes() throws IOException {
+        String own = ResourceKey.clusterScoped(Resources.CLUSTER_TRUST_BUNDLES, "example.com:one:a")
+                .path();
+        String request = "podcertificaterequests.certificates.k8s.io/n/a";
+        for (String path : List.of(own, OwnTrustBundles.PODS.path(), request)) {
+            row("", "", path, "spec: {}");
+            row("ann", "DELETED", path, "spec: {}");
+        }
+        assertThat(undo("ann").steps()).extracting(step -> step.key().name()).containsExactly("example.com:one:a");
     }
 }

@@ -51,12 +51,13 @@ class ITRestoredRevocations {
         Path older = folder.resolve("older");
         Path newer = folder.resolve("newer");
         try (TestNode node = new TestNode(TestSystem.local(own))) {
-            for (ResourceKey key : List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, CaRotationKeys.CONFIG_MAP)) {
+            for (ResourceKey key :
+                    List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP)) {
                 node.put(key, "content");
             }
             node.put(LIST, ALICE);
             backUp(node, older);
-            List.of(DELETED, TroupeState.SIGNING_KEYS, CaRotationKeys.CONFIG_MAP)
+            List.of(DELETED, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP)
                     .forEach(node::delete);
             node.put(TroupeState.SIGNING_KEYS, "new keys");
             ObjectNode list = Entries.object(LIST, Map.of(), ALICE).tree();
@@ -87,7 +88,7 @@ class ITRestoredRevocations {
         try (TestNode node = new TestNode(TestSystem.local(database))) {
             assertThat(node.feed().find(LIST).orElseThrow().view().path("data"))
                     .isEqualTo(Json.object().put("k", ALICE).put("later", THIEF));
-            assertThat(List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, CaRotationKeys.CONFIG_MAP))
+            assertThat(List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP))
                     .filteredOn(key -> node.feed().find(key).isPresent())
                     .containsExactly(VALID);
             node.put(TroupeState.SIGNING_KEYS, "new keys");

@@ -123,6 +123,19 @@
     signerName: example.com/none
     expirationSeconds: 3600
     usages: [client auth]
+- kind: ClusterTrustBundle
+  spec:
+    trustBundle: "-----BEGIN CERTIFICATE-----\nMIIBeDCCAR2gAwIBAgIUGs+QPeshWgbBmIwaxeejORygNFYwCgYIKoZIzj0EAwIw\nETEPMA0GA1UEAwwGc2FtcGxlMB4XDTI3MDEwNDE2MTYxM1oXDTM3MDEwMTE2MTYx\nM1owETEPMA0GA1UEAwwGc2FtcGxlMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE\nRjHQw/zQVud75/zx0jwA2FqWl6LDbDwpQ6GdUG1Nd49mi/UZR2SteALAotcvrRcD\no6SELAN8rq4mTk9YSDqtK6NTMFEwHQYDVR0OBBYEFMIFupoQbo9I/G+Eo+MhdXBb\nOly9MB8GA1UdIwQYMBaAFMIFupoQbo9I/G+Eo+MhdXBbOly9MA8GA1UdEwEB/wQF\nMAMBAf8wCgYIKoZIzj0EAwIDSQAwRgIhANIMGTBBEuu/5T7kO3kd9R6OKN2DbBqZ\nmoqQLDzFMWLNAiEA0SxFrH01MxzWwmQie/oeLbDOvDzEp9Hj/VbHn+M9R8o=\n-----END CERTIFICATE-----\n"
+- kind: PodCertificateRequest
+  spec:
+    signerName: example.com/none
+    podName: web
+    podUID: a
+    serviceAccountName: default
+    serviceAccountUID: b
+    nodeName: none
+    nodeUID: c
+    stubPKCS10Request: MIG5MGICAQAwADBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABEYx0MP80Fbne+f88dI8ANhalpeiw2w8KUOhnVBtTXePZov1GUdkrXgCwKLXL60XA6OkhCwDfK6uJk5PWEg6rSugADAKBggqhkjOPQQDAgNHADBEAiBUzI/bRYCArgzAJSvsunDX/qhO7K8cWYajgzlCeqGtkQIgGbR62vF710gNahTk1Z6+PbEfCPmMwS4i6NPhJyp1Igo=
 - kind: ValidatingWebhookConfiguration
   webhooks:
   - name: checks.example.com

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers one PodCertificateRequest if it is for Troupe's signer, and deletes it when it is old, whatever its signer. */
@@ -48,12 +47,13 @@ final class PodCertificateReconciler implements ObjectReconciler {
         this.cleaner = new ObjectWriter(context, "podcertificaterequestcleaner");
     }
 
+    /** The loop runs only while it follows something. */
     @Override
     public List<FeedFilter> watched(StoredObject request) {
-        if (!awaitsAnswer(request)) {
-            return List.of();
-        }
-        return Stream.of(podOf(request), TroupeState.POD_CA, OwnTrustBundles.PODS)
+        List<ResourceKey> keys = awaitsAnswer(request)
+                ? List.of(podOf(request), TroupeState.POD_CA, OwnTrustBundles.PODS)
+                : List.of(request.key());
+        return keys.stream()
                 .map(key -> FeedFilter.of(key.resource())
                         .inNamespace(key.namespace())
                         .named(key.name()))
