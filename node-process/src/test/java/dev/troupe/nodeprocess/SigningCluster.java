@@ -53,7 +53,7 @@ final class SigningCluster implements AutoCloseable {
     final InMemoryCluster objects = new InMemoryCluster(clock);
     final RecordedEvents events = new RecordedEvents();
     final Controller.Context context = new Controller.Context(objects, objects, events, clock);
-    volatile String clusterCa =
+    String clusterCa =
             CertificateAuthority.create("cluster", clock.instant()).self().certificatePem();
     private @Nullable ActorRef<ReconcileLoop.Message> publisher;
 

@@ -71,12 +71,12 @@ class ITRestoredRevocations {
 
         assertThat(restore(own, older, new Restoration.Options(Map.of(), true, null))
                         .revoked())
-                .hasSize(4)
+                .hasSize(5)
                 .contains("the certificates of thief. They were revoked later, and stay revoked");
         assertKept(own);
 
         DatabaseAddress beforeTheList = TestDatabase.create();
-        restore(beforeTheList, newer, new Restoration.Options(Map.of(), false, new PointInTime.Revision(4)));
+        restore(beforeTheList, newer, new Restoration.Options(Map.of(), false, new PointInTime.Revision(5)));
         assertKept(beforeTheList);
 
         DatabaseAddress empty = TestDatabase.create();

@@ -26,7 +26,7 @@ class AnnotationsTest {
     /** Names of conditions, controllers, finalizers, taints, types of Secrets, and what is not in an object's metadata. */
     private static final List<String> OTHER_NAMES = List.of("""
             troupe.dev/ .troupe.dev/ bgp.troupe.dev/ troupe.dev/NodeLost troupe.dev/CertificatesReady troupe.dev/gateway
-            troupe.dev/ingress local.troupe.dev/volume-operation local.troupe.dev/volume-move
+            troupe.dev/ingress troupe.dev/pod local.troupe.dev/volume-operation local.troupe.dev/volume-move
             troupe.dev/start troupe.dev/service-account-keys troupe.dev/rollout-guard local.troupe.dev/reclaim-policy
             runtime.troupe.dev/host-ports bgp.troupe.dev/NAME""".split("\\s+", -1));
 
