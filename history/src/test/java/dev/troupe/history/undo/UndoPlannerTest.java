@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.undoplanner.plan.Action;
 import dev.troupe.undoplanner.plan.DeclaredDifferences;
@@ -387,5 +389,17 @@ class UndoPlannerTest {
         row("", "", "devicetaintrules.resource.k8s.io//a", rule);
         row("alice", "DELETED", "devicetaintrules.resource.k8s.io//a", rule);
         assertThat(spec(undo("alice"))).isEqualTo("{taint:{effect:NoExecute}}");
+    }
+
+    @Test
+    void bringsBackTheTrustBundlesOfUsersButNoRequestsOfNodes() throws IOException {
+        String own = ResourceKey.clusterScoped(Resources.CLUSTER_TRUST_BUNDLES, "example.com:one:a")
+                .path();
+        String request = "podcertificaterequests.certificates.k8s.io/n/a";
+        for (String path : List.of(own, OwnTrustBundles.PODS.path(), request)) {
+            row("", "", path, "spec: {}");
+            row("ann", "DELETED", path, "spec: {}");
+        }
+        assertThat(undo("ann").steps()).extracting(step -> step.key().name()).containsExactly("example.com:one:a");
     }
 }

@@ -8,6 +8,7 @@ import dev.troupe.api.gates.NewerApi;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,8 @@ final class NewerObjects {
     private static boolean isHarmless(KindDefinition kind, JsonNode object) {
         return switch (kind.resource()) {
             case Resources.REPLICA_SETS -> object.at("/spec/replicas").asInt() == 0;
-            case Resources.CLUSTER_TRUST_BUNDLES -> false; // OWN
+            case Resources.CLUSTER_TRUST_BUNDLES ->
+                OwnTrustBundles.contains(kind.key("", ObjectMetaView.of(object).name()));
             default -> false;
         };
     }

@@ -50,8 +50,11 @@ public final class ClusterCopy implements AutoCloseable {
     public static final Duration QUIET = Duration.ofMinutes(15);
 
     /** Their controllers act on the time of day, on measurements and on the form of stored objects, not on the change. */
-    private static final Set<String> NOT_RUN =
-            Set.of(Resources.CRON_JOBS, Resources.HORIZONTAL_POD_AUTOSCALERS, Resources.STORAGE_VERSION_MIGRATIONS);
+    private static final Set<String> NOT_RUN = Set.of(
+            Resources.CRON_JOBS,
+            Resources.HORIZONTAL_POD_AUTOSCALERS,
+            Resources.POD_CERTIFICATE_REQUESTS,
+            Resources.STORAGE_VERSION_MIGRATIONS);
 
     private final Config config;
     private final CopyLimits limits;
