@@ -3,8 +3,8 @@ package dev.troupe.benchmarks.peer;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.benchmarks.measure.NodeProcesses;
 import dev.troupe.benchmarks.measure.Waiting;
-import dev.troupe.cli.local.LoopbackNode;
 import dev.troupe.host.file.FileTrees;
+import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.Programs;
 import dev.troupe.pki.Kubeconfig;
 import dev.troupe.pki.Pki;
@@ -54,8 +54,8 @@ public final class BareApiServer {
         Pki pki = Pki.open(directory.resolve("pki"), List.of(HOST), List.of("peer"), Instant.now());
         pki.server().write(directory.resolve("server.crt"), directory.resolve("server.key"));
         Files.writeString(directory.resolve("ca.crt"), pki.trusted().pem());
-        String etcd = "http://" + HOST + ':' + LoopbackNode.freePort();
-        int port = LoopbackNode.freePort();
+        String etcd = "http://" + HOST + ':' + UnusedPorts.chooseAmongMany();
+        int port = UnusedPorts.chooseAmongMany();
         Kubeconfig.write(directory.resolve("kubeconfig"), "peer", "https://" + HOST + ':' + port, pki);
 
         long begin = System.nanoTime();
