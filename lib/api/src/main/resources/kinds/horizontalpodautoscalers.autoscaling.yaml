@@ -15,4 +15,8 @@ code:
   defaults: dev.troupe.api.defaults.AutoscalerDefaults#apply
   validation: dev.troupe.api.validation.apps.AutoscalerValidation
   printer: dev.troupe.apiserver.table.AutoscalerPrinter
+  strategy: dev.troupe.engine.ResourceStrategy#COUNTED
   controller: dev.troupe.workload.autoscaling.AutoscalerController
+addedFields:
+  io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition:
+  - {name: observedGeneration, number: 6, type: long, keepsZero: true, description: The generation of the autoscaler for which this condition was set.}

@@ -16,6 +16,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.authentication.Tokens;
 import dev.troupe.customresource.CustomDefinition;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
@@ -122,8 +123,12 @@ final class AdapterAutoscalingTest {
                   metrics: [%s]
                 """.formatted(name, name, metric))).key();
         Controller controller = new AutoscalerController(kinds, server.server.metrics(), server.server.adapters());
-        actors.spawn(controller.start(key, new Controller.Context(cluster, cluster, events, clock)))
-                .tell(new Controller.SelfChanged(cluster.existing(key)));
+        var running = actors.spawn(controller.start(key, new Controller.Context(cluster, cluster, events, clock)));
+        cluster.subscribe(
+                FeedFilter.of(key.resource()).named(name),
+                cluster.head(),
+                change -> running.tell(new Controller.SelfChanged(change.object())));
+        running.tell(new Controller.SelfChanged(cluster.existing(key)));
     }
 
     private static String external(String name) {
@@ -229,6 +234,34 @@ final class AdapterAutoscalingTest {
         assertThat(server.get("/apis/autoscaling/v1/namespaces/default/horizontalpodautoscalers/worker")
                         .body())
                 .contains("currentAverageValue", "22500m");
+    }
+
+    @Test
+    void scalesToZeroAndBack() throws Exception {
+        register(EXTERNAL, "v1beta1");
+        adapter.metrics.put("jobs", queue("{value: '0'}"));
+        autoscale("worker", external("jobs"));
+        awaitSize("worker", 1);
+        Kubectl kubectl = new Kubectl(server.kubeconfig());
+        assertThat(kubectl.run("patch", "hpa.v1.autoscaling", "worker", "-p", "{\"spec\":{\"minReplicas\":0}}")
+                        .output())
+                .contains("patched");
+        awaitSize("worker", 0);
+        assertThat(kubectl.run("describe", "hpa", "worker").output())
+                .containsPattern("ScaledToZero +True +ScaledToZero");
+        assertThat(Conditions.find(autoscaler("worker"), "ScaledToZero")
+                        .path("observedGeneration")
+                        .asInt())
+                .isEqualTo(2);
+        adapter.metrics.put("jobs", queue("{value: '25'}"));
+        kubectl.run("patch", "hpa", "worker", "-p", "{\"spec\":{\"maxReplicas\":8}}"); // begins a round at once
+        awaitSize("worker", 3);
+        assertThat(kubectl.run("autoscale", "pool", "worker", "--name=cpu", "--max=2")
+                        .exitCode())
+                .isZero();
+        assertThat(kubectl.run("patch", "hpa.v1.autoscaling", "cpu", "-p", "{\"spec\":{\"minReplicas\":0}}")
+                        .output())
+                .contains("must specify at least one Object or External metric");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -18,11 +19,14 @@ import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.workload.autoscaling.plan.AdapterQueries;
 import dev.troupe.workload.autoscaling.plan.AutoscalerPlan;
 import dev.troupe.workload.autoscaling.plan.AutoscalerSpec;
+import dev.troupe.workload.autoscaling.plan.LastScaler;
 import dev.troupe.workload.autoscaling.plan.ScaledPod;
 import dev.troupe.workload.autoscaling.plan.ScaledWorkload;
 import dev.troupe.workload.autoscaling.plan.ScalingHistory;
@@ -37,11 +41,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the usage of a workload's pods with the metrics of one autoscaler at regular intervals, and scales. */
 final class AutoscalerReconciler implements ObjectReconciler {
-    private static final String COMPONENT = "horizontal-pod-autoscaler";
+    private static final String COMPONENT = LastScaler.MANAGER;
 
     /** Changes of the target and its pods wait for the next interval. */
     static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -89,11 +94,11 @@ final class AutoscalerReconciler implements ObjectReconciler {
         lastSpec = autoscaler.path("spec");
         due = now.plus(INTERVAL);
         AutoscalerSpec spec = AutoscalerSpec.of(lastSpec);
-        JsonNode status = autoscaler.path("status");
+        JsonNode status = withObservedGeneration(self);
         try {
             ScaleTarget target =
                     ScaleTarget.find(kinds, context.feed(), self.key().namespace(), spec.target());
-            return observe(self, spec, target).thenCompose(workload -> {
+            return observe(self, spec, status, target).thenCompose(workload -> {
                 if (isOutdated(self, target)) {
                     due = Instant.MIN;
                     return CompletableFuture.completedFuture(ReconcileResult.again(SOON));
@@ -105,6 +110,26 @@ final class AutoscalerReconciler implements ObjectReconciler {
             String why = String.valueOf(missing.getMessage());
             return end(self, autoscaler, new Scaled(AutoscalerPlan.withoutTarget(status, why, history, now), 0));
         }
+    }
+
+    /**
+     * The present status with the generation of this round, which the conditions then get too. Older nodes neither count an
+     * autoscaler's generations nor know that field of a condition.
+     */
+    private ObjectNode withObservedGeneration(StoredObject self) {
+        ObjectNode status = Json.child(self.tree(), "status");
+        Stream<NodeView> nodes = context.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(StoredObject::asNode);
+        long generation = self.metadata().generation();
+        if (generation > 0
+                && ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, nodes)
+                        .isEmpty()) {
+            // An int, as the stored status is parsed: otherwise the two would differ in each round.
+            status.put("observedGeneration", (int) generation);
+        } else {
+            status.remove("observedGeneration");
+        }
+        return status;
     }
 
     /** @param revision of the scaled target; 0 if it was not scaled */
@@ -132,14 +157,23 @@ final class AutoscalerReconciler implements ObjectReconciler {
         }
     }
 
-    private CompletionStage<ScaledWorkload> observe(StoredObject self, AutoscalerSpec spec, ScaleTarget target) {
+    private CompletionStage<ScaledWorkload> observe(
+            StoredObject self, AutoscalerSpec spec, JsonNode status, ScaleTarget target) {
         String namespace = self.key().namespace();
         List<StoredObject> pods = pods(namespace, target.selector());
         SelectorProblem problem = problem(self, target, pods);
         int replicas = target.replicas();
-        if (problem != null || replicas == 0 || replicas < spec.min() || replicas > spec.max()) {
+        boolean isPaused = AutoscalerPlan.isPaused(replicas, target.lastScaler(), status);
+        if (problem != null || isPaused || replicas < spec.min() || replicas > spec.max()) {
             return CompletableFuture.completedFuture(new ScaledWorkload(
-                    namespace, replicas, target.presentReplicas(), problem, List.of(), Map.of(), Map.of()));
+                    namespace,
+                    replicas,
+                    target.presentReplicas(),
+                    target.lastScaler(),
+                    problem,
+                    List.of(),
+                    Map.of(),
+                    Map.of()));
         }
         Set<String> nodes = pods.stream()
                 .map(pod -> pod.header().nodeName())
@@ -155,6 +189,7 @@ final class AutoscalerReconciler implements ObjectReconciler {
                         namespace,
                         replicas,
                         target.presentReplicas(),
+                        target.lastScaler(),
                         null,
                         pods.stream().map(ScaledPod::of).toList(),
                         usage(pods, usages),

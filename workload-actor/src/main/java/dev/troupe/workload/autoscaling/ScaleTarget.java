@@ -12,6 +12,7 @@ import dev.troupe.api.select.LabelSelector;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.autoscaling.plan.KindReference;
+import dev.troupe.workload.autoscaling.plan.LastScaler;
 import dev.troupe.workload.autoscaling.plan.SelectorProblem;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +30,7 @@ record ScaleTarget(
         ResourceKey key,
         int replicas,
         int presentReplicas,
+        LastScaler lastScaler,
         LabelSelector selector,
         @Nullable SelectorProblem problem) {
     private static final String SCALE = "scale";
@@ -80,8 +82,9 @@ record ScaleTarget(
             selector = LabelSelector.nothing();
             problem = SelectorProblem.missing();
         }
+        LastScaler lastScaler = LastScaler.of(object.metadata().managers());
         return new ScaleTarget(
-                key, replicas.asInt(1), tree.at(kind.scale().status()).asInt(), selector, problem);
+                key, replicas.asInt(1), tree.at(kind.scale().status()).asInt(), lastScaler, selector, problem);
     }
 
     private static LabelSelector selector(KindDefinition kind, JsonNode tree) {

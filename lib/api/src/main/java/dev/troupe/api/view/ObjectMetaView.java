@@ -93,6 +93,11 @@ public final class ObjectMetaView {
         return ViewFields.list(tree.path("ownerReferences"), OwnerReferenceView::new);
     }
 
+    /** Returns the names of the field managers that own any field. */
+    public List<String> managers() {
+        return ViewFields.list(tree.path("managedFields"), entry -> Json.text(entry, "manager"));
+    }
+
     public ObjectNode copyLabels() {
         return ViewFields.copyObject(tree.path("labels"));
     }

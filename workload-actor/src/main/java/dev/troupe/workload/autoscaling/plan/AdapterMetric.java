@@ -124,14 +124,18 @@ record AdapterMetric(String type, JsonNode source) {
     private MetricResult byValue(long millis, String description, ScaledWorkload workload, Tolerance tolerance) {
         double ratio = (double) millis / targetMillis(VALUE);
         int replicas = workload.replicas();
-        if (!tolerance.covers(ratio)) {
+        if (replicas == 0) {
+            replicas = (int) Math.ceil(ratio);
+        } else if (!tolerance.covers(ratio)) {
             if (workload.pods().isEmpty()) {
                 throw new MetricUnavailable("unable to calculate ready pods: " + NO_PODS);
             }
             long ready = workload.pods().stream()
                     .filter(pod -> pod.phase().equals("Running") && pod.ready().equals("True"))
                     .count();
-            replicas = (int) Math.ceil(ratio * Math.min(ready, replicas));
+            // While there is work, a pod that is not ready yet must not be stopped again.
+            int least = millis > 0 ? 1 : 0;
+            replicas = Math.max(least, (int) Math.ceil(ratio * Math.min(ready, replicas)));
         }
         return new MetricResult.Proposed(replicas, description, status(VALUE, millis));
     }

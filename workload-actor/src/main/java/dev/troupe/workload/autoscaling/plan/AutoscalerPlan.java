@@ -36,13 +36,41 @@ public record AutoscalerPlan(
         return new AutoscalerPlan(next.tree(), List.of(new Event(WARNING, "FailedGetScale", why)), null, history);
     }
 
+    /** Whether somebody else than the autoscaler has scaled the target to zero, where it must stay. */
+    public static boolean isPaused(int replicas, LastScaler lastScaler, JsonNode status) {
+        boolean isOwnNumber = switch (lastScaler) {
+            case AUTOSCALER -> true;
+            case SOMEBODY_ELSE -> false;
+            case UNKNOWN -> AutoscalerStatus.saysScaledToZero(status);
+        };
+        return replicas == 0 && !isOwnNumber;
+    }
+
     /** Decides on a target that was found. */
     public static AutoscalerPlan decide(
+            AutoscalerSpec spec, JsonNode status, ScaledWorkload workload, ScalingHistory history, Instant now) {
+        AutoscalerPlan plan = decideReplicas(spec, status, workload, history, now);
+        boolean saidZero = AutoscalerStatus.saysScaledToZero(status);
+        AutoscalerStatus next = new AutoscalerStatus(plan.status, now);
+        Change change = plan.change;
+        boolean isOwnZero = workload.replicas() == 0 && !isPaused(0, workload.lastScaler(), status);
+        if (change != null && change.to() == 0 && workload.lastScaler() == LastScaler.UNKNOWN) {
+            // The target will not record who has scaled it, so the condition must be stored one round earlier.
+            return new AutoscalerPlan(
+                    next.scaledToZero(true).tree(), plan.events, saidZero ? change : null, plan.history);
+        }
+        if (isOwnZero || saidZero || spec.min() == 0) {
+            next.scaledToZero(isOwnZero);
+        }
+        return new AutoscalerPlan(next.tree(), plan.events, change, plan.history);
+    }
+
+    private static AutoscalerPlan decideReplicas(
             AutoscalerSpec spec, JsonNode status, ScaledWorkload workload, ScalingHistory history, Instant now) {
         int current = workload.replicas();
         ScalingHistory known = history.recommendations().isEmpty() ? history.recommended(current, now) : history;
         AutoscalerStatus next = found(status, now);
-        if (current == 0) {
+        if (isPaused(current, workload.lastScaler(), status)) {
             next.active(false, "ScalingDisabled", "scaling is disabled since the replica count of the target is zero")
                     .replicas(0, 0)
                     .metrics(List.of());
@@ -125,6 +153,9 @@ public record AutoscalerPlan(
                         "the HPA controller was able to update the target scale to " + made.to())
                 .replicas(made.from(), made.to())
                 .scaled();
+        if (made.from() == 0 || made.to() == 0) {
+            next.scaledToZero(made.to() == 0);
+        }
         Event event = new Event(NORMAL, "SuccessfulRescale", "New size: " + made.to() + "; reason: " + made.why());
         return new AutoscalerPlan(next.tree(), with(event), null, history.changed(made.from(), made.to(), now));
     }

@@ -13,6 +13,8 @@ final class AutoscalerStatus {
     private static final String ABLE = "AbleToScale";
     private static final String ACTIVE = "ScalingActive";
     private static final String LIMITED = "ScalingLimited";
+    private static final String SCALED_TO_ZERO = "ScaledToZero";
+    private static final String GENERATION = "observedGeneration";
 
     private final ObjectNode status;
     private final Instant now;
@@ -38,6 +40,21 @@ final class AutoscalerStatus {
         return condition(LIMITED, value, reason, message);
     }
 
+    static boolean saysScaledToZero(JsonNode status) {
+        return Json.text(Conditions.in(status.path("conditions"), SCALED_TO_ZERO), "status")
+                .equals("True");
+    }
+
+    AutoscalerStatus scaledToZero(boolean value) {
+        return value
+                ? condition(SCALED_TO_ZERO, true, "ScaledToZero", "the HPA controller scaled the workload to zero")
+                : condition(
+                        SCALED_TO_ZERO,
+                        false,
+                        "NotScaledToZero",
+                        "the HPA controller did not scale the workload to zero");
+    }
+
     AutoscalerStatus replicas(int current, int desired) {
         status.put("currentReplicas", current).put("desiredReplicas", desired);
         return this;
@@ -59,7 +76,13 @@ final class AutoscalerStatus {
     }
 
     private AutoscalerStatus condition(String type, boolean value, String reason, String message) {
-        Conditions.set(status, type, value, now).put("reason", reason).put("message", message);
+        ObjectNode condition =
+                Conditions.set(status, type, value, now).put("reason", reason).put("message", message);
+        if (status.has(GENERATION)) {
+            condition.set(GENERATION, status.get(GENERATION));
+        } else {
+            condition.remove(GENERATION);
+        }
         return this;
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace of the target and the autoscaler
  * @param replicas the desired number
  * @param presentReplicas the number in the target's status
+ * @param lastScaler who has set {@code replicas}
  * @param problem why pods and usage are not known; null if they are
  * @param pods those that the target selects
  * @param usage of the pods that were measured, by name
@@ -21,6 +22,7 @@ public record ScaledWorkload(
         String namespace,
         int replicas,
         int presentReplicas,
+        LastScaler lastScaler,
         @Nullable SelectorProblem problem,
         List<ScaledPod> pods,
         Map<String, PodMetrics> usage,

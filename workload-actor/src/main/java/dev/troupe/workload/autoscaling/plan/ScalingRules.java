@@ -54,7 +54,11 @@ record ScalingRules(Duration stabilization, String select, List<Policy> policies
         IntBinaryOperator chosen = select.equals("Min") ? Math::min : Math::max;
         return Math.max(current, limit(current, chosen, policy -> {
             long start = periodStart.applyAsInt(policy.period());
-            return policy.percent() ? Math.ceilDiv(start * (ALL + policy.value()), ALL) : start + policy.value();
+            if (!policy.percent()) {
+                return start + policy.value();
+            }
+            // No percentage of zero would ever allow the first pod.
+            return Math.max(1, Math.ceilDiv(start * (ALL + policy.value()), ALL));
         }));
     }
 

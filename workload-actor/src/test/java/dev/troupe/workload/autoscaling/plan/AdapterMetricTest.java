@@ -44,7 +44,8 @@ class AdapterMetricTest {
                     model.readySince(),
                     model.spec()));
         }
-        return new ScaledWorkload("default", replicas, pods.size(), null, pods, Map.of(), readings);
+        return new ScaledWorkload(
+                "default", replicas, pods.size(), LastScaler.SOMEBODY_ELSE, null, pods, Map.of(), readings);
     }
 
     /** @param amounts those of pod-0, pod-1 and so on */

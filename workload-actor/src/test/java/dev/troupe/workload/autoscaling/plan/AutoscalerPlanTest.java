@@ -106,8 +106,15 @@ class AutoscalerPlanTest {
                         .getFirst()
                         .message())
                 .isEqualTo("failed to get cpu utilization: missing request for cpu in container main of Pod pod-0");
-        ScaledWorkload unknown =
-                new ScaledWorkload("default", 2, 2, null, Load.of(2, 1, 1, NOW).pods(), Map.of(), Map.of());
+        ScaledWorkload unknown = new ScaledWorkload(
+                "default",
+                2,
+                2,
+                LastScaler.SOMEBODY_ELSE,
+                null,
+                Load.of(2, 1, 1, NOW).pods(),
+                Map.of(),
+                Map.of());
         assertThat(decide("{maxReplicas: 2, metrics: [" + CPU + "]}", unknown)
                         .events()
                         .getFirst()

@@ -60,7 +60,7 @@ final class Load {
                     "pod-" + i, pod.uid(), pod.phase(), false, started, pod.ready(), pod.readySince(), pod.spec()));
             usage.put("pod-" + i, usage("pod-" + i, usedMillis, now));
         }
-        return new ScaledWorkload("default", replicas, replicas, null, pods, usage, Map.of());
+        return new ScaledWorkload("default", replicas, replicas, LastScaler.SOMEBODY_ELSE, null, pods, usage, Map.of());
     }
 
     private static PodMetrics usage(String name, long usedMillis, Instant now) {

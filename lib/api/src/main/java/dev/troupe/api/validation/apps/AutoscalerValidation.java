@@ -18,6 +18,7 @@ public final class AutoscalerValidation implements KindValidation {
     private static final long MAX_PERIOD_SECONDS = 1800;
     private static final List<String> SELECTIONS = List.of("Disabled", "Max", "Min");
     private static final List<String> POLICIES = List.of("Percent", "Pods");
+    private static final List<String> METRICS_WITHOUT_PODS = List.of("External", "Object");
     private static final String AT_MOST = "must be less than or equal to ";
     private static final Path TARGET = Path.SPEC.child("scaleTargetRef");
 
@@ -35,6 +36,7 @@ public final class AutoscalerValidation implements KindValidation {
         for (JsonNode metric : Fields.list(spec, "metrics")) {
             MetricRules.check(metric, Path.SPEC.child("metrics").index(i++), errors);
         }
+        scalingToZero(spec, errors);
         for (String direction : List.of("scaleUp", "scaleDown")) {
             JsonNode rules = Fields.object(Fields.object(spec, "behavior"), direction);
             if (rules.isObject()) {
@@ -51,8 +53,8 @@ public final class AutoscalerValidation implements KindValidation {
         Long min = Fields.optionalNumber(spec, "minReplicas");
         long max = Fields.number(spec, "maxReplicas");
         Path maxPath = Path.SPEC.child("maxReplicas");
-        if (min != null && min < 1) {
-            errors.invalid(Path.SPEC.child("minReplicas"), min, "must be greater than or equal to 1");
+        if (min != null && min < 0) {
+            errors.invalid(Path.SPEC.child("minReplicas"), min, "must be greater than or equal to 0");
         }
         if (max == 0) {
             errors.required(maxPath, "must be set and greater than 0");
@@ -61,6 +63,19 @@ public final class AutoscalerValidation implements KindValidation {
         }
         if (min != null && max < min) {
             errors.invalid(maxPath, max, "must be greater than or equal to `minReplicas`");
+        }
+    }
+
+    /** A workload without pods has no metrics of its own that could bring it back. */
+    private static void scalingToZero(JsonNode spec, Errors errors) {
+        Long min = Fields.optionalNumber(spec, "minReplicas");
+        boolean needsNoPods = Fields.list(spec, "metrics")
+                .valueStream()
+                .anyMatch(metric -> METRICS_WITHOUT_PODS.contains(Fields.text(metric, "type")));
+        if (min != null && min == 0 && !needsNoPods) {
+            errors.forbidden(
+                    Path.SPEC.child("metrics"),
+                    "must specify at least one Object or External metric to support scaling to zero replicas");
         }
     }
 

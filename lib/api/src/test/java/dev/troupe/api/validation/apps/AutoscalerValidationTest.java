@@ -35,11 +35,15 @@ final class AutoscalerValidationTest {
                         "spec.scaleTargetRef.kind: Required value",
                         "spec.scaleTargetRef.name: Required value",
                         "spec.scaleTargetRef.apiVersion: Invalid value: \"\": apiVersion must specify API group");
-        assertThat(create(autoscaler("minReplicas: 0, maxReplicas: -1, " + TARGET)))
+        assertThat(create(autoscaler("minReplicas: -1, maxReplicas: -2, " + TARGET)))
                 .containsExactly(
-                        "spec.minReplicas: Invalid value: 0: must be greater than or equal to 1",
-                        "spec.maxReplicas: Invalid value: -1: must be greater than or equal to 1",
-                        "spec.maxReplicas: Invalid value: -1: must be greater than or equal to `minReplicas`");
+                        "spec.minReplicas: Invalid value: -1: must be greater than or equal to 0",
+                        "spec.maxReplicas: Invalid value: -2: must be greater than or equal to 1",
+                        "spec.maxReplicas: Invalid value: -2: must be greater than or equal to `minReplicas`");
+        assertThat(create(autoscaler("minReplicas: 0, maxReplicas: 1, " + TARGET)))
+                .containsExactly(
+                        "spec.metrics: Forbidden: must specify at least one Object or External metric to support"
+                                + " scaling to zero replicas");
         assertThat(create(autoscaler("maxReplicas: 1, scaleTargetRef: {kind: ReplicationController, name: a}")))
                 .isEmpty();
         assertThat(create(autoscaler("maxReplicas: 1, scaleTargetRef: {apiVersion: a/b/c, kind: A, name: a/b}")))
