@@ -6,9 +6,6 @@ singular: csidriver
 namespaced: false
 schema: io.k8s.api.storage.v1.CSIDriver
 updatesNeedVersion: true
-fields:
-  gated:
-  - spec.preventPodSchedulingIfMissing # VolumeLimitScaling
 code:
   defaults: dev.troupe.api.defaults.StorageDefaults#driver
   validation: dev.troupe.api.validation.storage.CsiDriverValidation

@@ -12,8 +12,6 @@ subresources:
 - {name: scale, group: autoscaling, version: v1, kind: Scale, verbs: [get, patch, update]}
 fields:
   podTemplate: [spec, template]
-  gated:
-  - spec.updateStrategy.rollingUpdate.maxUnavailable # MaxUnavailableStatefulSet
 code:
   defaults: dev.troupe.api.defaults.StatefulSetDefaults#apply
   validation: dev.troupe.api.validation.apps.StatefulSetValidation

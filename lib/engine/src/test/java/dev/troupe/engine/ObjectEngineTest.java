@@ -39,20 +39,32 @@ class ObjectEngineTest {
 
     @Test
     void leavesOutFieldsOfFeaturesThatAreOff() {
-        ResourceKey key = ResourceKey.clusterScoped("csidrivers.storage.k8s.io", "disk.example.com");
-        ObjectNode driver = (ObjectNode) Json.read("{\"apiVersion\":\"storage.k8s.io/v1\",\"kind\":\"CSIDriver\","
-                + "\"metadata\":{\"name\":\"disk.example.com\"},\"spec\":{\"preventPodSchedulingIfMissing\":true}}");
-        ObjectEngine drivers = engine(key.resource(), ResourceStrategy.PASSIVE);
+        ResourceKey key = new ResourceKey("leases.coordination.k8s.io", "default", "lock");
+        ObjectNode lease = (ObjectNode) Json.read("""
+                {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"namespace": "default", "name": "lock"},
+                 "spec": {"holderIdentity": "a", "strategy": "OldestEmulationVersion"}}""");
 
-        Decision made = drivers.decide(null, new WriteRequest.Create(key, driver, OPTIONS), NOW);
+        Decision made = engine(key.resource(), ResourceStrategy.PASSIVE)
+                .decide(null, new WriteRequest.Create(key, lease, OPTIONS), NOW);
 
         assertThat(((Decision.Persist) made).answer().warnings())
-                .containsExactly("spec.preventPodSchedulingIfMissing: left out, because its feature is off by"
-                        + " default in Kubernetes 1.36");
-        StoredObject present = committed(made, 1);
-        assertThat(present.tree().path("spec").has("preventPodSchedulingIfMissing"))
+                .containsExactly(
+                        "spec.strategy: left out, because its feature is off by" + " default in Kubernetes 1.36");
+        assertThat(committed(made, 1).tree().path("spec").has("strategy"))
                 .as("a field of a feature that is off")
                 .isFalse();
+    }
+
+    @Test
+    void aDriverGetsItsDefaultsAndIsReplacedOnlyWithItsVersion() {
+        ResourceKey key = ResourceKey.clusterScoped("csidrivers.storage.k8s.io", "disk.example.com");
+        ObjectNode driver = (ObjectNode) Json.read("{\"apiVersion\":\"storage.k8s.io/v1\",\"kind\":\"CSIDriver\","
+                + "\"metadata\":{\"name\":\"disk.example.com\"},\"spec\":{}}");
+        ObjectEngine drivers = engine(key.resource(), ResourceStrategy.PASSIVE);
+
+        StoredObject present = committed(drivers.decide(null, new WriteRequest.Create(key, driver, OPTIONS), NOW), 1);
+
+        assertThat(present.tree().at("/spec/preventPodSchedulingIfMissing")).hasToString("false");
         ObjectNode blind = present.tree();
         Json.child(blind, "metadata").remove("resourceVersion");
         assertThatThrownBy(() -> drivers.decide(present, new WriteRequest.Update(key, "", blind, OPTIONS), NOW))

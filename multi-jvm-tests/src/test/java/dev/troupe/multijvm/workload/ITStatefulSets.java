@@ -117,6 +117,29 @@ class ITStatefulSets {
     }
 
     @Test
+    void replacesSeveralPodsAtOnce() {
+        workspace.apply(DB.replace("  replicas: 2\n", """
+                  replicas: 2
+                  podManagementPolicy: Parallel
+                  updateStrategy: {rollingUpdate: {maxUnavailable: 100%}}
+                """));
+        awaitRollout();
+        kubectl.run("patch", "statefulset/db", "-p", """
+                {"spec": {"template": {"spec": {"containers": [{"name": "main", "readinessProbe": {"exec": {"command": ["false"]}}}]}}}}""");
+        workspace.awaitTrue(() -> kubectl.json("get", "statefulset/db")
+                                .at("/status/updatedReplicas")
+                                .asInt()
+                        == 2
+                && kubectl.json("get", "statefulset/db")
+                                .at("/status/readyReplicas")
+                                .asInt()
+                        == 0);
+        kubectl.run("rollout", "undo", "statefulset/db");
+        awaitRollout();
+        assertThat(colours()).containsExactly("red", "red");
+    }
+
+    @Test
     void startsAndStopsInOrder() {
         workspace.apply(DB);
         awaitRollout();

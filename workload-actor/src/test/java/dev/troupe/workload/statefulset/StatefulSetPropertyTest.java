@@ -2,6 +2,7 @@ package dev.troupe.workload.statefulset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.feed.Change;
@@ -18,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,16 +43,20 @@ class StatefulSetPropertyTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1, OrderedReady",
-        "2, OrderedReady",
-        "3, OrderedReady",
-        "4, OrderedReady",
-        "42, OrderedReady",
-        "5, Parallel",
-        "6, Parallel",
-        "7, Parallel"
+        "1, OrderedReady,",
+        "2, OrderedReady,",
+        "3, OrderedReady, 1",
+        "4, OrderedReady, 1",
+        "42, OrderedReady,",
+        "8, OrderedReady, 2",
+        "5, Parallel,",
+        "6, Parallel,",
+        "7, Parallel,",
+        "6, Parallel, 1",
+        "7, Parallel, 2",
+        "9, Parallel, 2"
     })
-    void keepsItsOrderAndComesToRest(long seed, String management) {
+    void keepsItsOrderAndComesToRest(long seed, String management, @Nullable Integer maxUnavailable) {
         test = Thread.currentThread();
         SplittableRandom random = new SplittableRandom(seed);
         cluster.create("""
@@ -63,6 +69,14 @@ class StatefulSetPropertyTest {
                   selector: {matchLabels: {app: db}}
                   template: {metadata: {labels: {app: db}}, spec: {containers: [{name: main, image: "0"}]}}
                 """.formatted(management));
+        cluster.cluster.edit(db, set -> {
+            ObjectNode rolling = set.withObject("/spec/updateStrategy/rollingUpdate");
+            if (maxUnavailable == null) {
+                rolling.remove("maxUnavailable");
+            } else {
+                rolling.put("maxUnavailable", maxUnavailable);
+            }
+        });
         cluster.cluster.subscribe(FeedFilter.of("pods"), 0, this::check);
         for (int step = 1; step <= STEPS; step++) {
             happen(step, random);
@@ -167,12 +181,7 @@ class StatefulSetPropertyTest {
                             "given up before a lower one was available",
                             changed);
                 } else if (!surplus && !changed.pod().finished()) {
-                    require(
-                            none(each -> set.includes(each.ordinal())
-                                    && each.ordinal() > changed.ordinal()
-                                    && !isAvailable(each)),
-                            "updated before a higher one was available",
-                            changed);
+                    checkUpdate(set, changed);
                 }
             }
             case DELETED ->
@@ -180,6 +189,23 @@ class StatefulSetPropertyTest {
                         changed.pod().finished() || changed.pod().nodeName().isEmpty(),
                         "removed while it may still run",
                         changed);
+        }
+    }
+
+    private void checkUpdate(StatefulSetFacts set, StatefulPod changed) {
+        Integer limit = set.maxUnavailable();
+        if (limit == null) {
+            require(
+                    none(each ->
+                            set.includes(each.ordinal()) && each.ordinal() > changed.ordinal() && !isAvailable(each)),
+                    "updated before a higher one was available",
+                    changed);
+        } else if (changed.pod().ready()) {
+            long available = cluster.pods().stream()
+                    .map(pod -> StatefulPod.of(pod, "db"))
+                    .filter(each -> set.includes(each.ordinal()) && isAvailable(each))
+                    .count();
+            require(set.replicas() - available <= limit, "updated beyond maxUnavailable", changed);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.troupe.api.KindDefinition;
 import dev.troupe.api.codec.ObjectDecoder;
 import dev.troupe.api.codec.ObjectDecoder.Decoded;
 import dev.troupe.api.defaults.Defaults;
+import dev.troupe.api.defaults.NewFieldDefaults;
 import dev.troupe.api.defaults.ValueDefaults;
 import dev.troupe.api.schema.EmptyParts;
 import dev.troupe.api.schema.NormalForm;
@@ -58,6 +59,7 @@ public record BuiltInFormat(KindDefinition kind, String typeName) implements Obj
     @Override
     public void completeChanges(JsonNode before, ObjectNode next) {
         ValueDefaults.apply(kind, schema(), before, next);
+        NewFieldDefaults.apply(kind, before, next);
     }
 
     @Override

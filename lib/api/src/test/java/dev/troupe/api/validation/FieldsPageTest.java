@@ -46,9 +46,6 @@ class FieldsPageTest {
                     "core.v1.VolumeProjection.podCertificate",
                     Map.entry("pods", "volumes: [{projected: {sources: [{podCertificate: {keyType: a}}]}}]")),
             Map.entry(
-                    "apps.v1.RollingUpdateStatefulSetStrategy.maxUnavailable",
-                    Map.entry("statefulsets.apps", "updateStrategy: {rollingUpdate: {maxUnavailable: 2}}")),
-            Map.entry(
                     "resource.v1.Device.nodeAllocatableResourceMappings",
                     Map.entry(
                             "resourceslices.resource.k8s.io",
@@ -60,10 +57,7 @@ class FieldsPageTest {
             Map.entry("coordination.v1.LeaseSpec.strategy", Map.entry("leases.coordination.k8s.io", "strategy: a")),
             Map.entry(
                     "coordination.v1.LeaseSpec.preferredHolder",
-                    Map.entry("leases.coordination.k8s.io", "preferredHolder: a")),
-            Map.entry(
-                    "storage.v1.CSIDriverSpec.preventPodSchedulingIfMissing",
-                    Map.entry("csidrivers.storage.k8s.io", "preventPodSchedulingIfMissing: true")));
+                    Map.entry("leases.coordination.k8s.io", "preferredHolder: a")));
 
     /** A pod's spec, or a part of its container, with fields that are stored and ignored. */
     private static final Map<String, String> ACCEPTED = Map.ofEntries(

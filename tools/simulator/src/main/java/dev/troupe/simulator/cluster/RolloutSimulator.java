@@ -37,6 +37,7 @@ public final class RolloutSimulator implements Simulator {
         GuardSurroundings surroundings = new GuardSurroundings(world, cluster);
         RolloutTool tool = new RolloutTool(world, cluster);
         RolloutInvariants invariants = new RolloutInvariants(world, cluster.journal(), tool);
+        UpdateLimitInvariant limit = new UpdateLimitInvariant(world, cluster.journal(), tool.key());
         cluster.control().runAlso("rollout-guard", context -> RolloutGuard.create(context, surroundings));
         cluster.control().run(true);
         tool.setUp();
@@ -47,6 +48,7 @@ public final class RolloutSimulator implements Simulator {
                     cluster.invariants().restored();
                     surroundings.restored();
                     invariants.restored();
+                    limit.restored();
                 });
         faults.schedule(run, TROUBLE);
         for (int left = 2 + world.random("actions").nextInt(7); left > 0; left--) {

@@ -39,8 +39,21 @@ final class RolloutTool {
         this.journal = cluster.journal();
         this.users = cluster.users();
         this.workload = world.oneOf(
-                OBJECTS.stream().filter(object -> object.has("spec")).toList(), STREAM);
+                        OBJECTS.stream().filter(object -> object.has("spec")).toList(), STREAM)
+                .deepCopy();
+        if (Json.text(workload, "kind").equals("StatefulSet")) {
+            chooseUpdateLimit(Json.child(workload, "spec"));
+        }
         this.key = new ResourceKey(Json.text(workload, "kind").toLowerCase(Locale.ROOT) + "s.apps", "shop", "app");
+    }
+
+    /** Half of the sets stay as they are, with two pods and the default. */
+    private void chooseUpdateLimit(ObjectNode spec) {
+        RandomGenerator random = world.random("limits");
+        if (random.nextBoolean()) {
+            spec.put("replicas", 4).put("podManagementPolicy", random.nextBoolean() ? "Parallel" : "OrderedReady");
+            spec.withObject("/updateStrategy/rollingUpdate").put("maxUnavailable", 1 + random.nextInt(3));
+        }
     }
 
     void setUp() {

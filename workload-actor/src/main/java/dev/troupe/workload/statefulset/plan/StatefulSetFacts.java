@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.deployment.plan.DeploymentFacts;
 import dev.troupe.workload.plan.ObjectFacts;
 import dev.troupe.workload.revision.plan.RevisionOwner;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param parallel whether pods start and stop at once instead of one after the other
  * @param rolling whether the controller replaces outdated pods; otherwise users delete them
  * @param partition an update replaces only pods from this position on; null if the set has none
+ * @param maxUnavailable how many replicas an update may leave unavailable, at least 1; null if the set lacks the field
  * @param serviceName the Service for the DNS names of its pods, empty for none
  * @param claimTemplates the PersistentVolumeClaims of each pod
  * @param deletesClaims whether claims are deleted with the set
@@ -32,6 +34,7 @@ public record StatefulSetFacts(
         boolean parallel,
         boolean rolling,
         @Nullable Integer partition,
+        @Nullable Integer maxUnavailable,
         int minReadySeconds,
         int revisionHistoryLimit,
         String serviceName,
@@ -53,15 +56,17 @@ public record StatefulSetFacts(
         JsonNode retention = spec.path("persistentVolumeClaimRetentionPolicy");
         List<ObjectNode> claims = new ArrayList<>();
         spec.path("volumeClaimTemplates").forEach(claim -> claims.add((ObjectNode) claim));
+        int replicas = spec.path("replicas").asInt(1);
         return new StatefulSetFacts(
                 object,
-                spec.path("replicas").asInt(1),
+                replicas,
                 spec.path("ordinals").path("start").asInt(0),
                 Json.text(spec, "podManagementPolicy").equals("Parallel"),
                 !Json.text(strategy, "type").equals("OnDelete"),
                 rollingUpdate.isObject()
                         ? (Integer) rollingUpdate.path("partition").asInt(0)
                         : null,
+                maxUnavailable(rollingUpdate.path("maxUnavailable"), replicas),
                 spec.path("minReadySeconds").asInt(0),
                 spec.path("revisionHistoryLimit").asInt(10),
                 Json.text(spec, "serviceName"),
@@ -73,6 +78,11 @@ public record StatefulSetFacts(
                 Json.text(retention, "whenScaled").equals("Delete"),
                 ObjectMetaView.of(tree).generation(),
                 tree.get("status") instanceof ObjectNode status ? status : Json.object());
+    }
+
+    /** A percentage is rounded down. */
+    private static @Nullable Integer maxUnavailable(JsonNode value, int replicas) {
+        return value.isMissingNode() ? null : Math.max(1, DeploymentFacts.portion(value, replicas, false));
     }
 
     public String podName(int ordinal) {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The next actions of a StatefulSet.
  *
  * <p>An ordered set does one thing at a time: it starts a pod only when all pods with lower ordinals are available, and
- * stops the one with the highest ordinal first. A parallel set starts and stops pods at once, but also updates them one
- * after the other.
+ * stops the one with the highest ordinal first. A parallel set starts and stops pods at once. An update stops up to
+ * {@code maxUnavailable} pods; an ordered set then waits until all are back, and a parallel set goes on with each that is.
  *
  * <p>An ordered set does not wait for an outdated pod that is stuck, but replaces it (ADR 42).
  *
@@ -134,7 +134,12 @@ public record StatefulSetPlan(
                 Claims.misowned(set, pod, claims).forEach(claim -> actions.add(new StatefulAction.Own(claim, pod)));
             }
             if (actions.isEmpty() && replicasMayGoOn() && surplusMayGoOn() && set.rolling()) {
-                update();
+                Integer maxUnavailable = set.maxUnavailable();
+                if (maxUnavailable == null) {
+                    updateOne();
+                } else {
+                    updateUpTo(maxUnavailable);
+                }
             }
             return actions;
         }
@@ -187,21 +192,34 @@ public record StatefulSetPlan(
         /** Whether the pod keeps the set from the very update that would replace it. A parallel set does not wait. */
         private boolean isStuck(StatefulPod each) {
             PodSummary pod = each.pod();
-            boolean outdated = set.rolling() && each.ordinal() - set.start() >= partition() && !isUpdated(each);
-            if (set.parallel() || !outdated || pod.ready() || pod.terminating() || pod.nodeLost()) {
+            if (set.parallel() || !isOutdated(each) || pod.ready() || pod.terminating() || pod.nodeLost()) {
                 return false;
             }
-            if (!each.revision().equals(revisions.current().name())) {
+            if (!hasRevisionBeforeUpdate(each)) {
                 return each.trouble() != PodTrouble.NONE; // its update was taken back or overtaken
             }
-            if (pods.values().stream().anyMatch(other -> isUpdated(other) && !other.available(set, now))) {
-                return false; // the new template may be the worse one
+            if (isUpdateInDoubt()) {
+                return false;
             }
             return switch (each.trouble()) {
                 case NONE -> false;
                 case NEVER_READY -> hasCome(pod.createdAt().plus(FIRST_READINESS));
                 case FAILING -> true;
             };
+        }
+
+        /** Whether the rolling update is to replace the pod. */
+        private boolean isOutdated(StatefulPod each) {
+            return set.rolling() && each.ordinal() - set.start() >= partition() && !isUpdated(each);
+        }
+
+        /** Whether the new template may be the worse one. */
+        private boolean isUpdateInDoubt() {
+            return pods.values().stream().anyMatch(each -> isUpdated(each) && !each.available(set, now));
+        }
+
+        private boolean hasRevisionBeforeUpdate(StatefulPod each) {
+            return each.revision().equals(revisions.current().name());
         }
 
         private boolean isUpdated(StatefulPod each) {
@@ -259,8 +277,36 @@ public record StatefulSetPlan(
             return each.available(set, now) || each.pod().finished() || each == unhealthy;
         }
 
-        /** Replaces the outdated pod with the highest ordinal if all pods above it are available. */
-        private void update() {
+        /**
+         * Replaces outdated pods, highest ordinal first. One that is unavailable anyway takes nothing from the limit, but beyond the
+         * limit it does not trade its revision for one that is in doubt. An ordered set gets here only while all pods are available.
+         */
+        private void updateUpTo(int maxUnavailable) {
+            List<StatefulPod> replicas = pods.values().stream()
+                    .filter(each -> set.includes(each.ordinal()))
+                    .toList();
+            long available =
+                    replicas.stream().filter(each -> each.available(set, now)).count();
+            long allowed = maxUnavailable - (set.replicas() - available);
+            boolean mustNotSpread = allowed < 0 && isUpdateInDoubt();
+            for (StatefulPod each : replicas.reversed()) {
+                PodSummary pod = each.pod();
+                if (!isOutdated(each) || pod.terminating() || pod.finished()) {
+                    continue;
+                }
+                if (each.available(set, now)) {
+                    if (allowed > 0) {
+                        allowed--;
+                        actions.add(new StatefulAction.Delete(pod));
+                    }
+                } else if (!mustNotSpread || !hasRevisionBeforeUpdate(each)) {
+                    actions.add(new StatefulAction.Delete(pod));
+                }
+            }
+        }
+
+        /** Without {@code maxUnavailable}: replaces the outdated pod with the highest ordinal if all pods above it are available. */
+        private void updateOne() {
             for (int position = set.replicas() - 1; position >= partition(); position--) {
                 StatefulPod each = pods.get(set.start() + position);
                 if (each == null || each.pod().finished()) {
