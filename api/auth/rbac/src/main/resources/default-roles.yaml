@@ -383,6 +383,7 @@ roles:
   system:controller:pvc-protection-controller:
     rules:
       - read,update,patch core persistentvolumeclaims
+      - update,patch core persistentvolumeclaims/status
       - read core pods
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/pvc-protection-controller]

@@ -2,6 +2,7 @@ package dev.troupe.history.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.history.JournalRows.Numbered;
 import dev.troupe.protocol.journal.ChangeType;
@@ -88,6 +89,13 @@ final class RowSearch {
             long generation = row.entry().object().metadata().generation();
             if (generation > 0) {
                 row = start(row, entry -> entry.object().metadata().generation() == generation);
+            } else if (reads > MAX_READS / 2
+                    && row.entry().key().resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)) {
+                // A claim has no generation, and its condition Unused may turn with each Job. Bisecting gets past these
+                // rows,
+                // but can miss a change that was taken back, so it comes last.
+                JsonNode present = row.entry().object().view();
+                row = start(row, entry -> !changes.test(entry.object().view(), present));
             }
             Numbered before = before(row);
             if (isCreation(row)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.apiserver.FakeHistory;
 import dev.troupe.apiserver.ServerFixture;
@@ -158,6 +159,23 @@ final class WhyTest {
                         answer.path("steps").valueStream().map(step -> Json.text(step, "text")),
                         Stream.of(Json.text(answer, "end")))
                 .toList();
+    }
+
+    @Test
+    void findsTheChangeOfAClaimThatJobsHaveUsedOften() throws Exception {
+        ObjectNode claim = json("{'apiVersion':'v1','kind':'PersistentVolumeClaim','metadata':{'namespace':'"
+                + namespace + "','name':'data','uid':'u'}}");
+        row(ChangeType.CREATED, ALICE, null, claim.deepCopy());
+        claim.withObject("/spec/resources/requests").put("storage", "2Gi");
+        row(ChangeType.UPDATED, ALICE, null, claim.deepCopy());
+        for (int i = 0; i < 2_000; i++) {
+            Conditions.set(Json.child(claim, "status"), "Unused", i % 2 == 0, Instant.EPOCH);
+            row(ChangeType.UPDATED, UserInfo.controller("pvc-protection-controller"), null, claim.deepCopy());
+        }
+
+        assertThat(chain(why("pvc/data"), "changed"))
+                .containsExactly(
+                        "alice changed PersistentVolumeClaim data: spec.resources.requests.storage", "complete");
     }
 
     @Test

@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * Keeps deleted claims while pods use them, deleted volumes while they are bound, and deleted VolumeAttributesClasses while
- * one of both has them: by a finalizer of each.
+ * one of both has them: by a finalizer of each. It also keeps the {@link UnusedCondition} of claims.
  */
 public final class VolumeProtection implements Reconciler<ResourceKey> {
     private static final String RETAIN = "Retain";
@@ -49,8 +49,8 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     private final VolumeDeletionNotices notices;
     private final AttributesClassUse classes = new AttributesClassUse();
     private final Map<ResourceKey, StoredObject> terminating = new HashMap<>();
-    private final Map<ResourceKey, Set<ResourceKey>> claimsOfPods = new HashMap<>();
-    private final Map<ResourceKey, Set<ResourceKey>> podsOfClaims = new HashMap<>();
+    private final PodsOfClaims usersOnNodes = new PodsOfClaims();
+    private final UnusedCondition unused;
 
     private VolumeProtection(Controller.Context context) {
         this.claimWriter = new ObjectWriter(context, "pvc-protection-controller");
@@ -58,6 +58,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         this.classWriter = new ObjectWriter(context, "volumeattributesclass-protection-controller");
         this.clock = context.clock();
         this.notices = new VolumeDeletionNotices(volumeWriter);
+        this.unused = new UnusedCondition(claimWriter, clock);
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
@@ -67,8 +68,7 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     @Override
     public List<FeedFilter> watched() {
         return List.of(
-                FeedFilter.of(Resources.PODS)
-                        .matching(pod -> !pod.header().nodeName().isEmpty() && PodClaims.mayExist(pod)),
+                FeedFilter.of(Resources.PODS).matching(PodClaims::mayExist),
                 FeedFilter.of(Resources.NODES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUMES),
                 FeedFilter.of(Resources.PERSISTENT_VOLUME_CLAIMS),
@@ -85,7 +85,11 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         }
         if (object.key().resource().equals(Resources.NODES)) {
             notices.nodeChanged(object, deleted);
+            unused.nodeChanged(object, deleted, queue);
             return;
+        }
+        if (object.key().resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)) {
+            unused.claimChanged(object, deleted, queue);
         }
         if (!object.key().resource().equals(Resources.VOLUME_ATTRIBUTES_CLASSES)) {
             classes.changed(object, deleted)
@@ -102,25 +106,9 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
 
     /** A pod on a node uses its claims until it has ended. */
     private void podChanged(StoredObject pod, boolean deleted, Consumer<ResourceKey> queue) {
-        Set<ResourceKey> before = claimsOfPods.getOrDefault(pod.key(), Set.of());
-        Set<ResourceKey> now = deleted ? Set.of() : claims(pod);
-        if (before.equals(now)) {
-            return;
-        }
-        for (ResourceKey claim : before) {
-            Set<ResourceKey> pods = podsOfClaims.get(claim);
-            if (pods != null && pods.remove(pod.key()) && pods.isEmpty()) {
-                podsOfClaims.remove(claim);
-                queue.accept(claim);
-            }
-        }
-        now.forEach(claim ->
-                podsOfClaims.computeIfAbsent(claim, missing -> new HashSet<>()).add(pod.key()));
-        if (now.isEmpty()) {
-            claimsOfPods.remove(pod.key());
-        } else {
-            claimsOfPods.put(pod.key(), now);
-        }
+        Set<ResourceKey> claims = deleted ? Set.of() : claims(pod);
+        usersOnNodes.put(pod.key(), pod.header().nodeName().isEmpty() ? Set.of() : claims, queue);
+        unused.podChanged(pod.key(), claims, queue);
     }
 
     private static Set<ResourceKey> claims(StoredObject pod) {
@@ -138,11 +126,11 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         StoredObject object = terminating.get(key);
         if (object == null) {
-            return ReconcileResult.nothing();
+            return unused.reconcile(key);
         }
         return switch (key.resource()) {
             case Resources.PERSISTENT_VOLUME_CLAIMS ->
-                podsOfClaims.containsKey(key)
+                usersOnNodes.isUsed(key)
                         ? ReconcileResult.nothing()
                         : release(object, PodClaims.FINALIZER, claimWriter);
             case Resources.VOLUME_ATTRIBUTES_CLASSES ->
