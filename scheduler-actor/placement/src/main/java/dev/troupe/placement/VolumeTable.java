@@ -6,11 +6,12 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,10 +65,6 @@ public final class VolumeTable {
         return volumes.get(name);
     }
 
-    public Collection<Volume> volumes() {
-        return volumes.values();
-    }
-
     /** Returns the StorageClass of a claim, or null if that class is unknown. */
     public @Nullable StorageClass classOf(Claim claim) {
         return classes.get(claim.className(""));
@@ -102,5 +99,16 @@ public final class VolumeTable {
                 && !claim.awaitsKeptVolume()
                 && storageClass != null
                 && storageClass.waitsForConsumer();
+    }
+
+    /** Returns the existing volume that a claim would get on a node. Adds it to those that the pod's other claims cannot get. */
+    public Optional<Volume> takeVolume(Claim claim, NodeTable nodes, int place, Set<String> taken) {
+        List<Volume> here = volumes.values().stream()
+                .filter(volume -> !taken.contains(volume.name()))
+                .filter(volume -> volume.isUsableOn(nodes.name(place), nodes.labels(place)))
+                .toList();
+        Optional<Volume> match = claim.match(here, false, null);
+        match.ifPresent(volume -> taken.add(volume.name()));
+        return match;
     }
 }

@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.placement.filter.Filter;
 import dev.troupe.placement.filter.NodeVolumeLimits;
 import dev.troupe.placement.filter.VolumeBinding;
+import dev.troupe.placement.score.VolumeBindingScore;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -99,6 +100,54 @@ class DriverVolumesTest {
         assertThat(passes(new VolumeBinding(), pod))
                 .as("not allowed by the class")
                 .isFalse();
+    }
+
+    @Test
+    void aDriverCanKeepItsPodsFromNodesThatLackIt() {
+        nodes.putNode(Builders.node("n2").stored());
+        volume("one");
+        PodInfo pod = pod("web", "one");
+        Filter filter = new NodeVolumeLimits().prepare(pod, nodes);
+        assertThat(filter.passes(pod, nodes, 1)).isTrue();
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "disk.example.com"},
+             "spec": {"preventPodSchedulingIfMissing": true}}""");
+        assertThat(filter.passes(pod, nodes, 1)).isFalse();
+        assertThat(filter.reasons(pod, nodes, 1))
+                .containsExactly("disk.example.com CSI driver is not installed on the node");
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "CSINode", "metadata": {"name": "n2"},
+             "spec": {"drivers": [{"name": "disk.example.com", "nodeID": "n2"}]}}""");
+        assertThat(filter.passes(pod, nodes, 1)).isTrue();
+    }
+
+    @Test
+    void theScoreIsTheShareOfSpaceThatStaysFree() {
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "fast"},
+             "provisioner": "disk.example.com", "volumeBindingMode": "WaitForFirstConsumer"}""");
+        for (String name : List.of("a", "b")) {
+            put("""
+                {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "%s"},
+                 "spec": {"storageClassName": "fast", "resources": {"requests": {"storage": "1Gi"}}}}""".formatted(name));
+        }
+        PodInfo pod = podWithTwoClaims();
+        assertThat(new VolumeBindingScore().concerns(pod, nodes))
+                .as("a driver that reports no space")
+                .isFalse();
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "CSIDriver", "metadata": {"name": "disk.example.com"},
+             "spec": {"storageCapacity": true}}""");
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "CSIStorageCapacity", "metadata": {"namespace": "default", "name": "a"},
+             "storageClassName": "fast", "capacity": "10Gi", "nodeTopology": {"matchLabels": {"rack": "a"}}}""");
+        assertThat(new VolumeBindingScore().prepare(pod, nodes).mark(pod, nodes, 0))
+                .isEqualTo(80);
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "old"}, "spec": {
+             "capacity": {"storage": "4Gi"}, "storageClassName": "fast"}, "status": {"phase": "Available"}}""");
+        assertThat(new VolumeBindingScore().prepare(pod, nodes).mark(pod, nodes, 0))
+                .isEqualTo(75);
     }
 
     private PodInfo podWithTwoClaims() {

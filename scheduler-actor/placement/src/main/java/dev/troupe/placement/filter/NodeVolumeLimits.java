@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A CSI driver may limit the number of its volumes on a node. */
+/** A CSI driver may limit the number of its volumes on a node, and keep its pods from nodes that lack it. */
 public final class NodeVolumeLimits implements Filter {
     private static final List<String> REASONS = List.of("node(s) exceed max volume count");
 
@@ -63,6 +63,9 @@ public final class NodeVolumeLimits implements Filter {
             return true;
         }
         for (Map.Entry<String, Set<String>> own : volumes.entrySet()) {
+            if (nodes.volumes().drivers().isMissing(nodes.name(place), own.getKey())) {
+                return false;
+            }
             int limit = nodes.volumes().drivers().maxVolumes(nodes.name(place), own.getKey());
             if (limit < Integer.MAX_VALUE && count(nodes, place, own.getKey(), own.getValue()) > limit) {
                 return false;
@@ -83,6 +86,11 @@ public final class NodeVolumeLimits implements Filter {
 
     @Override
     public List<String> reasons(PodInfo pod, NodeTable nodes, int place) {
+        for (String driver : volumes.keySet()) {
+            if (nodes.volumes().drivers().isMissing(nodes.name(place), driver)) {
+                return List.of(driver + " CSI driver is not installed on the node");
+            }
+        }
         return REASONS;
     }
 

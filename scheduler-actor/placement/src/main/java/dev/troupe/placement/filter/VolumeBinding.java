@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The node must be able to use the pod's volumes, and those that its claims are still to get. */
@@ -21,7 +20,6 @@ public final class VolumeBinding implements Filter {
     private static final List<String> OTHER_NODE = List.of("node(s) didn't match PersistentVolume's node affinity");
     private static final List<String> NO_VOLUME = List.of("node(s) didn't find available persistent volumes to bind");
     private static final List<String> NO_SPACE = List.of("node(s) did not have enough free storage");
-    private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
     private final String obstacle;
     private final List<Volume> bound;
@@ -126,7 +124,8 @@ public final class VolumeBinding implements Filter {
                 return NO_VOLUME;
             }
             List<String> why = provisioningObstacle(claim, nodes, place);
-            if (!why.isEmpty() && !takeVolume(claim, nodes, place, taken)) {
+            if (!why.isEmpty()
+                    && nodes.volumes().takeVolume(claim, nodes, place, taken).isEmpty()) {
                 return why;
             }
         }
@@ -135,26 +134,13 @@ public final class VolumeBinding implements Filter {
 
     private static List<String> provisioningObstacle(Claim claim, NodeTable nodes, int place) {
         StorageClass storageClass = nodes.volumes().classOf(claim);
-        if (storageClass == null
-                || storageClass.provisioner().equals(NO_PROVISIONER)
-                || !storageClass.allows(nodes.labels(place))) {
+        if (storageClass == null || !storageClass.provisions() || !storageClass.allows(nodes.labels(place))) {
             return NO_VOLUME;
         }
         boolean hasSpace = nodes.volumes()
                 .drivers()
                 .hasSpace(storageClass.provisioner(), storageClass.name(), claim.request(), nodes.labels(place));
         return hasSpace ? List.of() : NO_SPACE;
-    }
-
-    /** Whether an existing volume is left for the claim. Adds it to those that the pod's other claims cannot get. */
-    private static boolean takeVolume(Claim claim, NodeTable nodes, int place, Set<String> taken) {
-        List<Volume> here = nodes.volumes().volumes().stream()
-                .filter(volume -> !taken.contains(volume.name()))
-                .filter(volume -> volume.isUsableOn(nodes.name(place), nodes.labels(place)))
-                .toList();
-        Optional<Volume> match = claim.match(here, false, null);
-        match.ifPresent(volume -> taken.add(volume.name()));
-        return match.isPresent();
     }
 
     @Override

@@ -13,6 +13,7 @@ public interface Score {
     List<Score> ALL = List.of(
             new TaintTolerationScore(),
             new NodeAffinityScore(),
+            new VolumeBindingScore(),
             new PodTopologySpreadScore(),
             new InterPodAffinityScore(),
             new NodeResourcesFitScore(),

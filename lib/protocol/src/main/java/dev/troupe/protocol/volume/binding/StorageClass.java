@@ -72,6 +72,11 @@ public record StorageClass(
         return all;
     }
 
+    /** Whether anything creates its volumes. If not, an administrator does. */
+    public boolean provisions() {
+        return !provisioner.equals("kubernetes.io/no-provisioner");
+    }
+
     /** Whether volumes may be created for a node with these labels. */
     public boolean allows(Map<String, String> nodeLabels) {
         return topologies.isEmpty()
