@@ -171,12 +171,10 @@ final class Wiring {
         List<KindDefinition> createOnly = new ArrayList<>();
         reviews.forEach(review -> createOnly.add(review.kind()));
         createOnly.add(BindingVerb.bindings());
+        List<KindDefinition> readOnly = new ArrayList<>(MetricsVerb.inAllVersions());
+        readOnly.add(ComponentStatusVerb.kind());
         return new ResourceRegistry(
-                ports.kinds(),
-                createOnly,
-                List.of(ComponentStatusVerb.kind(), MetricsVerb.ofNodes(), MetricsVerb.ofPods()),
-                ports.hooks().conversions(),
-                ports.feed());
+                ports.kinds(), createOnly, readOnly, ports.hooks().conversions(), ports.feed());
     }
 
     private HistoryApi history(NodeClients clients, String address) {

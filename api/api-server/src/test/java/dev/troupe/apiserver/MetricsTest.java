@@ -7,11 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.OtherNode;
 import dev.troupe.protocol.metrics.ContainerUsage;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import java.net.http.HttpClient;
@@ -86,6 +89,39 @@ final class MetricsTest {
         assertThat(names(API + "/namespaces/other/pods")).isEmpty();
         assertThat(names(API + "/nodes?labelSelector=zone")).containsExactly("here");
         assertThat(get(API + "/nodes").path("kind").asText()).isEqualTo("NodeMetricsList");
+    }
+
+    @Test
+    void servesTwoVersionsAndPrefersTheStableOne() throws Exception {
+        JsonNode group = get("/apis/metrics.k8s.io");
+        assertThat(group.path("versions").findValuesAsText("version")).containsExactly("v1", "v1beta1");
+        assertThat(group.at("/preferredVersion/version").asText()).isEqualTo("v1");
+        for (String version : List.of("metrics.k8s.io/v1", "metrics.k8s.io/v1beta1")) {
+            assertThat(Json.text(get("/apis/" + version + "/pods"), "apiVersion"))
+                    .isEqualTo(version);
+            assertThat(Json.text(get("/apis/" + version + "/nodes/here"), "apiVersion"))
+                    .isEqualTo(version);
+        }
+        assertThat(new Kubectl(server.kubeconfig()).run("top", "pod", "near").output())
+                .containsPattern("near +500m +10Mi");
+    }
+
+    @Test
+    void registersTheStableVersionWhenAllNodesKnowIt() {
+        ResourceKey node = ResourceKey.clusterScoped(Resources.NODES, ServerFixture.NODE);
+        server.cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
+        server.followApiServices();
+        await().until(() -> isRegistered("v1beta1.metrics.k8s.io") && isRegistered("v2.autoscaling"));
+        assertThat(isRegistered("v1.metrics.k8s.io")).isFalse();
+        server.cluster.edit(
+                node, tree -> ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add));
+        await().atMost(Duration.ofMinutes(1)).until(() -> isRegistered("v1.metrics.k8s.io"));
+    }
+
+    private boolean isRegistered(String name) {
+        return server.cluster
+                .find(ResourceKey.clusterScoped(Resources.API_SERVICES, name))
+                .isPresent();
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class Catalogs {
     public static Catalogs of(HistoryParts parts, Conversions conversions, HealthChecks checks, String address) {
         List<KindDefinition> ofCaller =
                 reviews(parts.authorizer()).stream().map(Review::kind).toList();
-        List<KindDefinition> metrics = List.of(MetricsVerb.ofNodes(), MetricsVerb.ofPods());
+        List<KindDefinition> metrics = MetricsVerb.inAllVersions();
         return new Catalogs(
                 parts.history(),
                 kinds -> new ResourceRegistry(kinds, ofCaller, metrics, conversions, parts.feed()),

@@ -7,6 +7,7 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.apiserver.resource.ResourceRegistry;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -16,6 +17,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -30,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -44,6 +48,7 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final int ATTEMPTS = 5;
     private static final String AVAILABLE = "Available";
     static final String UNREACHABLE = "FailedDiscoveryCheck";
+    private static final String METRICS_V1 = "v1.metrics.k8s.io";
     private static final String MANAGER = "kube-aggregator";
 
     private final Aggregator aggregator;
@@ -143,10 +148,20 @@ public final class ApiServiceChecks implements Reconciler<String> {
                         object.key(), null, null, object.header().uid(), null, options())));
             }
         }
+        if (local.containsKey(METRICS_V1) && hasOlderNodes()) {
+            local.remove(METRICS_V1); // an older control node would delete it again and again
+        }
         local.forEach((name, wanted) -> writes.add(write(
                 new WriteRequest.Create(ResourceKey.clusterScoped(Resources.API_SERVICES, name), wanted, options()))));
         groups.retain(aggregator.entries());
         return ReconcileResult.all(writes);
+    }
+
+    private boolean hasOlderNodes() {
+        Stream<NodeView> nodes = context.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .map(StoredObject::asNode);
+        return !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, nodes)
+                .isEmpty();
     }
 
     private WriteOptions options() {

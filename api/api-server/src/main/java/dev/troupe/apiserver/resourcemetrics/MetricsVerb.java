@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
  */
 public final class MetricsVerb implements AnsweringVerb {
     private static final String GROUP = "metrics.k8s.io";
-    private static final String VERSION = "v1beta1";
 
     private final VerbDependencies dependencies;
     private final Source metrics;
@@ -44,7 +43,7 @@ public final class MetricsVerb implements AnsweringVerb {
         CompletionStage<List<NodeUsage>> of(Set<String> nodes, List<StoredObject> objects);
     }
 
-    /** @param kind {@link #ofNodes} or {@link #ofPods} */
+    /** @param kind {@link #ofNodes} or {@link #ofPods}; the verb serves all its versions */
     public MetricsVerb(VerbDependencies dependencies, Source metrics, KindDefinition kind) {
         this.dependencies = dependencies;
         this.metrics = metrics;
@@ -55,25 +54,34 @@ public final class MetricsVerb implements AnsweringVerb {
 
     /** The kind of nodes' usage, which can only be read. */
     public static KindDefinition ofNodes() {
-        return kind("NodeMetrics", Resources.NODES, false);
+        return kind("v1", "NodeMetrics", Resources.NODES, false);
     }
 
     /** The kind of pods' usage, which can only be read. */
     public static KindDefinition ofPods() {
-        return kind("PodMetrics", Resources.PODS, true);
+        return kind("v1", "PodMetrics", Resources.PODS, true);
     }
 
-    private static KindDefinition kind(String kind, String plural, boolean namespaced) {
+    /** Both kinds in each served version. The versions have the same fields. */
+    public static List<KindDefinition> inAllVersions() {
+        return List.of(
+                ofNodes(),
+                ofPods(),
+                kind("v1beta1", "NodeMetrics", Resources.NODES, false),
+                kind("v1beta1", "PodMetrics", Resources.PODS, true));
+    }
+
+    private static KindDefinition kind(String version, String kind, String plural, boolean namespaced) {
         return new KindDefinition(
                 GROUP,
-                VERSION,
+                version,
                 kind,
                 plural,
                 "",
                 List.of(),
                 List.of(),
                 namespaced,
-                "io.k8s.metrics.pkg.apis.metrics.v1beta1." + kind,
+                "io.k8s.metrics.pkg.apis.metrics." + version + '.' + kind,
                 List.of(),
                 List.of(),
                 List.of(),

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class MoveSelection {
     /** The names of the parts of k3s and kubeadm whose work Troupe does itself. */
     private static final String REPLACED =
-            "coredns|v1beta1.metrics.k8s.io|(kube-dns|kube-proxy|kube-flannel|kubeadm|k3s-"
+            "coredns|v1(beta1)?.metrics.k8s.io|(kube-dns|kube-proxy|kube-flannel|kubeadm|k3s-"
                     + "|kubelet-config|svclb|metrics-server|local-path-|bootstrap-token-|cluster-dns|.*-apiserver-|system:).*|.*\\.k3s";
 
     private MoveSelection() {}
