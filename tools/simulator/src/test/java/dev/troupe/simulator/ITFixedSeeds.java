@@ -33,7 +33,7 @@ class ITFixedSeeds {
 
     @Test
     void rollouts() {
-        check(new RolloutSimulator(), LongStream.of(2, 5), FailedSeedsTest.ROLLOUTS);
+        check(new RolloutSimulator(), LongStream.of(2, 5, 12), FailedSeedsTest.ROLLOUTS);
     }
 
     private static void check(Simulator simulator, LongStream seeds, List<Long> onceFailed) {

@@ -49,7 +49,7 @@ final class RolloutTool {
 
     /** Half of the sets stay as they are, with two pods and the default. */
     private void chooseUpdateLimit(ObjectNode spec) {
-        RandomGenerator random = world.random("limits");
+        RandomGenerator random = world.random("variant");
         if (random.nextBoolean()) {
             spec.put("replicas", 4).put("podManagementPolicy", random.nextBoolean() ? "Parallel" : "OrderedReady");
             spec.withObject("/updateStrategy/rollingUpdate").put("maxUnavailable", 1 + random.nextInt(3));
