@@ -5,15 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.api.gates.NewerApi;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -37,9 +34,7 @@ public final class UpgradeGate {
 
     /** Returns the gate for the Nodes in a feed. It reads them only for a write that begins to use something new. */
     public static UpgradeGate of(ChangeFeed feed) {
-        return new UpgradeGate(() -> ClusterVersion.nodesWithout(
-                ClusterFeature.KUBERNETES_1_37,
-                feed.list(FeedFilter.of(Resources.NODES)).objects().stream().map(StoredObject::asNode)));
+        return new UpgradeGate(() -> ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, feed));
     }
 
     /** @throws ApiException 403 if a node is too old for objects of this kind */

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -47,7 +48,9 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final String AVAILABLE = "Available";
     static final String UNREACHABLE = "FailedDiscoveryCheck";
     private static final String MANAGER = "kube-aggregator";
-    private static final String STORAGE_MIGRATION = "v1.storagemigration.k8s.io";
+
+    /** They wait for all nodes, because an older control node would delete them again and again. */
+    private static final Set<String> NEWER_SERVICES = Set.of("v1.metrics.k8s.io", "v1.storagemigration.k8s.io");
 
     private final Aggregator aggregator;
     private final RemoteGroups groups;
@@ -146,21 +149,15 @@ public final class ApiServiceChecks implements Reconciler<String> {
                         object.key(), null, null, object.header().uid(), null, options())));
             }
         }
-        if (local.containsKey(STORAGE_MIGRATION) && hasOlderNodes()) {
-            local.remove(STORAGE_MIGRATION);
+        if (NEWER_SERVICES.stream().anyMatch(local::containsKey)
+                && !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, context.feed())
+                        .isEmpty()) {
+            local.keySet().removeAll(NEWER_SERVICES);
         }
         local.forEach((name, wanted) -> writes.add(write(
                 new WriteRequest.Create(ResourceKey.clusterScoped(Resources.API_SERVICES, name), wanted, options()))));
         groups.retain(aggregator.entries());
         return ReconcileResult.all(writes);
-    }
-
-    private boolean hasOlderNodes() {
-        List<StoredObject> nodes =
-                context.feed().list(FeedFilter.of(Resources.NODES)).objects();
-        return !ClusterVersion.nodesWithout(
-                        ClusterFeature.KUBERNETES_1_37, nodes.stream().map(StoredObject::asNode))
-                .isEmpty();
     }
 
     private WriteOptions options() {

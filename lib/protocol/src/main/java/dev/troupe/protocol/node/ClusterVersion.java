@@ -1,6 +1,9 @@
 package dev.troupe.protocol.node;
 
+import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -50,22 +53,23 @@ public record ClusterVersion(int number) {
      * or may have been upgraded since.
      */
     public static boolean isRetired(NodeView node) {
-        return runsTroupe(node) && !of(node).has(ClusterFeature.BASE);
+        return isTooOldFor(ClusterFeature.BASE, node);
     }
 
     /**
      * Returns the sorted names of the Nodes whose Troupe lacks a feature, also if their machines are away. A Node that Troupe has
      * never reported is not among them.
      */
-    public static List<String> nodesWithout(ClusterFeature feature, Stream<NodeView> nodes) {
-        return nodes.filter(node -> runsTroupe(node) && !of(node).has(feature))
-                .map(node -> node.metadata().name())
-                .sorted()
+    public static List<String> nodesWithout(ClusterFeature feature, ChangeFeed feed) {
+        return feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .filter(node -> isTooOldFor(feature, node.asNode()))
+                .map(node -> node.key().name())
                 .toList();
     }
 
-    private static boolean runsTroupe(NodeView node) {
-        return node.status().kubeletVersion().endsWith("-troupe");
+    /** Returns whether a Troupe that lacks the feature has last reported this Node. */
+    public static boolean isTooOldFor(ClusterFeature feature, NodeView node) {
+        return node.status().kubeletVersion().endsWith("-troupe") && !of(node).has(feature);
     }
 
     /** What all of them can do. */

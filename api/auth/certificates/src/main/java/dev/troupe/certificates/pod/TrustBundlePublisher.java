@@ -6,7 +6,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.validation.access.PemBlock;
-import dev.troupe.api.view.NodeView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
@@ -96,10 +95,9 @@ public final class TrustBundlePublisher implements Reconciler<ResourceKey> {
         newNodes.remove(name);
         oldNodes.remove(name);
         if (change.type() != Change.Type.DELETED) {
-            Stream<NodeView> node = Stream.of(change.object().asNode());
-            boolean isNew = ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, node)
-                    .isEmpty();
-            (isNew ? newNodes : oldNodes).add(name);
+            boolean isOld = ClusterVersion.isTooOldFor(
+                    ClusterFeature.KUBERNETES_1_37, change.object().asNode());
+            (isOld ? oldNodes : newNodes).add(name);
         }
     }
 
