@@ -34,13 +34,14 @@ final class AgentSubscriptions {
         open.add(parts.runtime().exits(listener));
     }
 
-    /** Reports later changes of the ConfigMaps and Secrets that pods of this node read. */
+    /** Reports later changes of the {@link PodInputs} of this node's pods. */
     void followReferences(PodIndex index, Consumer<ResourceKey> listener) {
-        for (String resource : List.of(Resources.CONFIG_MAPS, Resources.SECRETS)) {
+        for (FeedFilter filter : PodInputs.filters(parts.settings().name())) {
             open.add(parts.feed()
-                    .subscribe(FeedFilter.of(resource), parts.feed().head(), change -> {
-                        if (index.isRead(change.object().key())) {
-                            listener.accept(change.object().key());
+                    .subscribe(filter, parts.feed().head(), change -> {
+                        ResourceKey key = PodInputs.keyOf(change.object());
+                        if (index.isRead(key)) {
+                            listener.accept(key);
                         }
                     }));
         }

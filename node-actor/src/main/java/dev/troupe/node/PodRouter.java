@@ -87,7 +87,7 @@ final class PodRouter {
     }
 
     private void update(String uid, PodObject pod) {
-        index.reads(uid, PodObjectReferences.of(pod.pod()));
+        index.reads(uid, PodInputs.of(pod.pod()));
         if (workers.has(uid)) {
             workers.tell(uid, new PodWorker.Desired(pod));
         } else if (foundAtStart.contains(uid) || lastListing.containsKey(uid)) {
@@ -147,7 +147,7 @@ final class PodRouter {
         return workers.spawn(dependencies.pods(), uid, fresh);
     }
 
-    /** @param key of a ConfigMap or a Secret */
+    /** @param key one of {@link PodInputs} */
     void referenceChanged(ResourceKey key) {
         index.readersOf(key).forEach(uid -> workers.tell(uid, new PodWorker.ReferencesChanged()));
     }

@@ -1,5 +1,6 @@
 package dev.troupe.storage;
 
+import java.io.UncheckedIOException;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.plan.VolumeSpec.FileContent;
 import java.io.IOException;
@@ -34,6 +35,16 @@ final class AtomicWriter {
     /** Whether a set of files has been written. */
     boolean hasContent() {
         return Files.isDirectory(root.resolve(DATA));
+    }
+
+    /** Reads a text file of the current set. */
+    Optional<String> read(String path) {
+        Path file = root.resolve(DATA).resolve(path);
+        try {
+            return Files.isRegularFile(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -88,6 +99,7 @@ final class AtomicWriter {
         for (String path : paths) {
             names.add(Path.of(path).getName(0).toString());
         }
+        names.removeIf(name -> name.startsWith("..")); // the node's own files
         for (String name : names) {
             Path link = root.resolve(name);
             if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {

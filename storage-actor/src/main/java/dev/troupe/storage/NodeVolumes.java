@@ -117,6 +117,7 @@ public final class NodeVolumes implements VolumeManager {
                             result.trouble());
                 }
             }
+            objects.requireCertificates(pod, paths);
             return paths;
         });
     }
@@ -162,7 +163,7 @@ public final class NodeVolumes implements VolumeManager {
 
     private Path mountOne(Volume volume, Pod pod) throws IOException {
         String uid = pod.getMetadata().getUid();
-        VolumeSpec spec = new VolumePlan(pod, objects).volume(volume);
+        VolumeSpec spec = objects.plan(pod, volume, volumes(uid));
         VolumeSpec source = spec instanceof VolumeSpec.Claimed claimed ? claimed.source() : spec;
         if (source instanceof VolumeSpec.HostPlace
                 || source instanceof VolumeSpec.NodePath

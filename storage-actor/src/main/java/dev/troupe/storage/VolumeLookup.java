@@ -1,5 +1,12 @@
 package dev.troupe.storage;
 
+import dev.troupe.storage.plan.VolumeSpec;
+import dev.troupe.storage.plan.VolumePlan;
+import io.fabric8.kubernetes.api.model.Volume;
+import java.nio.file.Path;
+import java.util.Objects;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.storage.projection.CertificateFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -42,6 +49,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     private final EventRecorder events;
     private final InstantSource clock;
     private final PodTokens tokens;
+    private final CertificateFiles certificates;
     private final Supplier<Map<String, Quantity>> allocatable;
 
     /** @param allocatable what pods may use of this node, for the downward API */
@@ -56,6 +64,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         this.events = events;
         this.clock = clock;
         this.tokens = new PodTokens(objects, feed, clock);
+        this.certificates = new CertificateFiles(new Controller.Context(objects, feed, events, clock));
         this.allocatable = allocatable;
     }
 
@@ -63,8 +72,32 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         return clock;
     }
 
+    /** @param volumes the folder of the pod's volumes */
+    VolumeSpec plan(Pod pod, Volume volume, Path volumes) {
+        VolumePlan plan = new VolumePlan(pod, this);
+        VolumeSpec spec = plan.volume(volume);
+        if (spec instanceof VolumeSpec.Content content && volume.getProjected() != null) {
+            AtomicWriter written = new AtomicWriter(volumes.resolve(content.plugin()).resolve(content.name()));
+            return plan.withCredentials(content, volume, certificates.of(pod, volume, written::read));
+        }
+        return spec;
+    }
+
+    /**
+     * Fails if a mounted volume still has a certificate for the address of an earlier sandbox.
+     *
+     * @param paths those of the pod's volumes, by their names
+     */
+    void requireCertificates(Pod pod, Map<String, Path> paths) {
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            Path path = Objects.requireNonNull(paths.get(volume.getName()));
+            CertificateFiles.requirePresentAddresses(pod, volume, new AtomicWriter(path)::read);
+        }
+    }
+
     void forget(String podUid) {
         tokens.forget(podUid);
+        certificates.forget(podUid);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.troupe.node.plan;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,9 @@ public record Plan(List<PodAction> steps, @Nullable Instant wakeAt) {
 
     /** Collects steps, except those that are in progress or have to wait after a failure. */
     static final class Draft {
+        /** Longer than any pause between two steps. Tokens and certificates expire also if the clock is set back. */
+        private static final Duration LONGEST_WAIT = Duration.ofMinutes(2);
+
         private final PodWorkerState workerState;
         private final Instant now;
         private final List<PodAction> steps = new ArrayList<>();
@@ -29,11 +33,16 @@ public record Plan(List<PodAction> steps, @Nullable Instant wakeAt) {
                 return;
             }
             PodWorkerState.Retry retry = workerState.failures().get(step.failureKey());
-            if (retry != null && now.isBefore(retry.notBefore())) {
+            if (retry != null && isWaiting(retry)) {
                 wake(retry.notBefore());
                 return;
             }
             steps.add(step);
+        }
+
+        private boolean isWaiting(PodWorkerState.Retry retry) {
+            boolean hasClockGoneBack = retry.notBefore().isAfter(now.plus(LONGEST_WAIT));
+            return now.isBefore(retry.notBefore()) && !hasClockGoneBack;
         }
 
         void wake(Instant at) {

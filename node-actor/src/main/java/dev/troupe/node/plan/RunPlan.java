@@ -1,5 +1,6 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.node.plan.ObservedPodState.Instance;
 import dev.troupe.node.plan.ObservedPodState.Sandbox;
 import dev.troupe.node.plan.PodWorkerState.ImageState;
@@ -51,6 +52,9 @@ final class RunPlan {
 
     /** An image volume needs its image first. */
     private void mountVolumes() {
+        if (waitsForReportOfAddresses()) {
+            return;
+        }
         boolean isMounted = workerState.volumes() == PodWorkerState.VolumeState.MOUNTED;
         if (isMounted && LocalStorage.isLimited(pod) && observed.anyRunning()) {
             draft.add(new PodAction.CheckStorage());
@@ -64,6 +68,23 @@ final class RunPlan {
         }
     }
 
+    /** A signer certifies the addresses in the pod's status, so these must be the sandbox's before a certificate is requested or used. */
+    private boolean waitsForReportOfAddresses() {
+        if (!UsedVolumes.haveCertificate(pod)) {
+            return false;
+        }
+        List<String> reported = CertificateSources.addresses(pod);
+        if (Pods.isTrue(pod.getSpec().getHostNetwork())) {
+            return reported.isEmpty();
+        }
+        Optional<Sandbox> sandbox = observed.readySandbox();
+        if (sandbox.isEmpty()) {
+            return true;
+        }
+        List<String> actual = sandbox.get().addresses();
+        return !actual.isEmpty() && !actual.equals(reported);
+    }
+
     /** Whether the images of all volumes are there; the plan gets steps for the others. */
     private boolean ensureVolumeImages() {
         boolean complete = true;
@@ -75,6 +96,7 @@ final class RunPlan {
 
     private boolean hasVolumes(Container container) {
         return workerState.volumes() == PodWorkerState.VolumeState.MOUNTED
+                && !waitsForReportOfAddresses()
                 && UsedVolumes.names(container).noneMatch(workerState.missingVolumes()::contains);
     }
 

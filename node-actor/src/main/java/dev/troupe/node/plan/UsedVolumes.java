@@ -1,5 +1,6 @@
 package dev.troupe.node.plan;
 
+import dev.troupe.protocol.pod.CertificateSources;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -21,6 +22,11 @@ public final class UsedVolumes {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> names.contains(volume.getName()))
                 .toList();
+    }
+
+    /** Whether one of them has a {@code podCertificate}. */
+    public static boolean haveCertificate(Pod pod) {
+        return of(pod).stream().anyMatch(CertificateSources::hasCertificate);
     }
 
     /** The pod without its other volumes. */

@@ -61,6 +61,9 @@ final class ApiPod {
         if (pod != null && newer.showsOtherMetadataThan(pod)) {
             tracker.referencesChanged();
         }
+        if (pod != null && newer.needsOtherCertificatesThan(pod)) {
+            tracker.volumesOutdated();
+        }
         object = newer.stored();
         status = newer.status();
         pod = tracker.granted(

@@ -1,5 +1,7 @@
 package dev.troupe.node.pod;
 
+import dev.troupe.node.plan.UsedVolumes;
+import dev.troupe.protocol.pod.CertificateSources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -17,6 +19,12 @@ public record PodObject(StoredObject stored, JsonNode status, Pod pod) {
     public static PodObject of(StoredObject stored) {
         ObjectNode tree = stored.tree();
         return new PodObject(stored, tree.path("status"), Json.as(tree, Pod.class));
+    }
+
+    /** Whether the pod has certificates, and its addresses differ. */
+    boolean needsOtherCertificatesThan(Pod before) {
+        return !CertificateSources.addresses(pod).equals(CertificateSources.addresses(before))
+                && UsedVolumes.haveCertificate(pod);
     }
 
     /** Whether a volume shows labels or annotations to the pod's containers, and these differ. */

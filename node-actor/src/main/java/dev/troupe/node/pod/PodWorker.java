@@ -111,7 +111,7 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
     /** A sandbox or a container of the pod has ended. */
     public record Ended(String id) implements Command {}
 
-    /** A ConfigMap or a Secret that the pod refers to has changed. */
+    /** A ConfigMap, a Secret, a trust bundle or a certificate request that concerns the pod has changed. */
     public record ReferencesChanged() implements Command {}
 
     /** The node needs the pod's resources. */

@@ -286,6 +286,14 @@ final class WorkerStateTracker {
                 .forEach(outdated::add);
     }
 
+    /** No container starts until the volumes have been mounted again. */
+    void volumesOutdated() {
+        referencesChanged();
+        if (volumes == VolumeState.MOUNTED) {
+            volumes = VolumeState.NOT_MOUNTED;
+        }
+    }
+
     private void retryConfiguration() {
         startFailures.values().removeIf(failure -> failure.reason().equals("CreateContainerConfigError"));
     }

@@ -5,6 +5,7 @@ public enum ClusterEvent {
     NODE_ADDED,
     /** The node's allocatable resources changed. */
     NODE_ALLOCATABLE,
+    /** The node's labels or declared features changed. */
     NODE_LABELS,
     /** The node's taints changed, or it was cordoned or uncordoned. */
     NODE_TAINTS,

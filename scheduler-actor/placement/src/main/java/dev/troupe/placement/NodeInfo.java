@@ -1,5 +1,8 @@
 package dev.troupe.placement;
 
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
+import java.util.stream.Stream;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,6 +16,7 @@ import java.util.Set;
 record NodeInfo(
         String name,
         boolean unschedulable,
+        boolean ignoresCertificates,
         List<Taint> taints,
         Map<String, String> labels,
         long allocatableMillicores,
@@ -29,6 +33,7 @@ record NodeInfo(
         return new NodeInfo(
                 node.key().name(),
                 view.spec().unschedulable(),
+                !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, Stream.of(view)).isEmpty(),
                 view.spec().taints(),
                 node.header().labels(),
                 allocatable.get(ResourceAmounts.CPU),
@@ -44,7 +49,7 @@ record NodeInfo(
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
         }
-        if (!labels.equals(before.labels)) {
+        if (!labels.equals(before.labels) || ignoresCertificates != before.ignoresCertificates) {
             news.add(ClusterEvent.NODE_LABELS);
         }
         if (allocatableMillicores != before.allocatableMillicores

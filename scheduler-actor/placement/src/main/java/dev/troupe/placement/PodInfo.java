@@ -1,5 +1,6 @@
 package dev.troupe.placement;
 
+import dev.troupe.api.view.VolumeView;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param spread the topology spread constraints of the pod
  * @param claims the PersistentVolumeClaims of the pod
  * @param deviceClaims the ResourceClaims of the pod
+ * @param projectsCertificates whether a volume has a trust bundle or a certificate
  * @param refusal the message of its PodScheduled condition, empty for none
  */
 public record PodInfo(
@@ -51,6 +53,7 @@ public record PodInfo(
         List<SpreadConstraint> spread,
         List<ResourceKey> claims,
         List<ClaimReference> deviceClaims,
+        boolean projectsCertificates,
         String refusal) {
     private static final byte[] NO_TEXT = {};
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
@@ -81,6 +84,7 @@ public record PodInfo(
                                 Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), name))
                         .toList(),
                 ClaimReference.of(pod),
+                spec.volumes().stream().anyMatch(VolumeView::projectsCertificates),
                 refusal(pod.status().condition("PodScheduled")));
     }
 
@@ -131,6 +135,7 @@ public record PodInfo(
                 spread,
                 claims,
                 deviceClaims,
+                projectsCertificates,
                 refusal);
     }
 
@@ -152,6 +157,7 @@ public record PodInfo(
                 List.of(),
                 claims,
                 deviceClaims,
+                projectsCertificates,
                 refusal);
     }
 

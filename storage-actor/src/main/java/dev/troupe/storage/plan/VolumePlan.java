@@ -1,5 +1,6 @@
 package dev.troupe.storage.plan;
 
+import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.pod.PodFields;
@@ -268,6 +269,7 @@ public final class VolumePlan {
             if (source.getServiceAccountToken() != null) {
                 files.putAll(token(source.getServiceAccountToken(), mode));
             }
+            CertificateSources.paths(source).forEach(VolumePlan::checked);
         }
         return files;
     }
@@ -275,13 +277,27 @@ public final class VolumePlan {
     private Map<String, FileContent> token(ServiceAccountTokenProjection token, @Nullable Integer defaultMode) {
         String audience = token.getAudience() == null ? "" : token.getAudience();
         long seconds = token.getExpirationSeconds() == null ? TOKEN_SECONDS : token.getExpirationSeconds();
-        byte[] content = objects.token(pod, audience, seconds).getBytes(StandardCharsets.UTF_8);
+        return Map.of(checked(token.getPath()), credential(objects.token(pod, audience, seconds), defaultMode));
+    }
+
+    /**
+     * Adds trust bundles, keys and certificates to a projected volume. They have the owner and the mode of a token.
+     *
+     * @param texts by their paths, which {@link #volume} has checked
+     */
+    public VolumeSpec withCredentials(VolumeSpec.Content content, Volume volume, Map<String, String> texts) {
+        Map<String, FileContent> files = new LinkedHashMap<>(content.files());
+        texts.forEach((path, text) -> files.put(path, credential(text, volume.getProjected().getDefaultMode())));
+        return new VolumeSpec.Content(content.name(), content.plugin(), content.inMemory(), files);
+    }
+
+    private FileContent credential(String text, @Nullable Integer defaultMode) {
         Long user = commonUser();
         var security = pod.getSpec().getSecurityContext();
         // A group gets its right to read with the whole volume.
         boolean hasReader = user != null || (security != null && security.getFsGroup() != null);
         int mode = hasReader ? OWNER_ONLY : Objects.requireNonNullElse(defaultMode, DEFAULT_MODE);
-        return Map.of(checked(token.getPath()), new FileContent(content, mode, user));
+        return new FileContent(text.getBytes(StandardCharsets.UTF_8), mode, user);
     }
 
     /** The user as whom all containers run; null if they differ, or if an image decides. */

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class GatedFields {
     private static final List<String> POD_SPEC = List.of(
             "schedulingGroup", // GenericWorkload
-            "volumes[].projected.sources[].clusterTrustBundle", // ClusterTrustBundleProjection
-            "volumes[].projected.sources[].podCertificate", // PodCertificateRequest
             "containers[].lifecycle.stopSignal", // ContainerStopSignals
             "initContainers[].lifecycle.stopSignal",
             "ephemeralContainers[].lifecycle.stopSignal");

@@ -40,12 +40,6 @@ class FieldsPageTest {
                     "core.v1.Lifecycle.stopSignal",
                     Map.entry("pods", "containers: [{name: a, lifecycle: {stopSignal: SIGUSR1}}]")),
             Map.entry(
-                    "core.v1.VolumeProjection.clusterTrustBundle",
-                    Map.entry("pods", "volumes: [{projected: {sources: [{clusterTrustBundle: {path: a}}]}}]")),
-            Map.entry(
-                    "core.v1.VolumeProjection.podCertificate",
-                    Map.entry("pods", "volumes: [{projected: {sources: [{podCertificate: {keyType: a}}]}}]")),
-            Map.entry(
                     "apps.v1.RollingUpdateStatefulSetStrategy.maxUnavailable",
                     Map.entry("statefulsets.apps", "updateStrategy: {rollingUpdate: {maxUnavailable: 2}}")),
             Map.entry(

@@ -22,7 +22,8 @@ public interface Filter {
             new VolumeBinding(),
             new PodTopologySpread(),
             new InterPodAffinity(),
-            new DynamicResourcesFit());
+            new DynamicResourcesFit(),
+            new NodeDeclaredFeatures());
 
     /** Whether the rule can exclude any node for this pod. */
     default boolean concerns(PodInfo pod, NodeTable nodes) {

@@ -75,6 +75,12 @@ public final class PathOverlaps {
             String name = Fields.text(bundle, Fields.has(bundle, "name") ? "name" : "signerName");
             files.add(File.of(Fields.text(bundle, "path"), "ClusterTrustBundle " + Errors.quote(name)));
         }
+        JsonNode certificate = Fields.object(source, "podCertificate");
+        if (!certificate.isMissingNode()) {
+            files.add(File.of(Fields.text(certificate, "certificateChainPath"), "PodCertificate chain"));
+            files.add(File.of(Fields.text(certificate, "keyPath"), "PodCertificate key"));
+            files.add(File.of(Fields.text(certificate, "credentialBundlePath"), "PodCertificate credential bundle"));
+        }
         return files;
     }
 
