@@ -37,6 +37,14 @@ spec:
           ports: [{name: http, containerPort: 8080}, {name: management, containerPort: 7626}]
           resources: {requests: {cpu: 250m, memory: 384Mi}, limits: {memory: 384Mi}}
           readinessProbe: {httpGet: {path: /ready, port: http}, periodSeconds: 2, timeoutSeconds: 5}
+          volumeMounts: [{name: identity, mountPath: /run/identity}]
+      volumes:
+        # The node writes and renews these files. With them, members accept only pods of their own service account.
+        - name: identity
+          projected:
+            sources:
+              - podCertificate: {signerName: troupe.dev/pod, keyType: ECDSAP256, credentialBundlePath: credentials.pem}
+              - clusterTrustBundle: {signerName: troupe.dev/pod, labelSelector: {}, path: ca.pem}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

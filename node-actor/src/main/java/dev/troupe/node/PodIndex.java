@@ -47,7 +47,7 @@ final class PodIndex {
         strays.clear();
     }
 
-    /** Records the ConfigMaps and Secrets that a pod reads. */
+    /** Records the {@link PodInputs} of a pod. */
     void reads(String uid, Set<ResourceKey> keys) {
         Set<ResourceKey> before = readBy.put(uid, keys);
         // References that stay must not leave the index even briefly: a change may come at any moment.

@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import dev.troupe.protocol.pod.CertificateSources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -319,6 +320,10 @@ final class AgentHarness implements AutoCloseable {
     static final class FakeVolumes implements VolumeManager {
         final Set<String> mounted = ConcurrentHashMap.newKeySet();
         final Set<String> names = ConcurrentHashMap.newKeySet();
+
+        /** The addresses of the pod at each call. */
+        final List<List<String>> addresses = new CopyOnWriteArrayList<>();
+
         volatile String failure = "";
         volatile Function<String, VolumeFailure> kind = VolumeFailure::new;
         volatile List<String> inUse = List.of();
@@ -336,6 +341,7 @@ final class AgentHarness implements AutoCloseable {
 
         @Override
         public CompletionStage<Map<String, Path>> mount(Pod pod) {
+            addresses.add(CertificateSources.addresses(pod));
             if (!failure.isEmpty()) {
                 return CompletableFuture.failedFuture(kind.apply(failure));
             }

@@ -49,6 +49,15 @@ class PodPlannerTest {
     }
 
     @Test
+    void doesNotWaitForAClockThatWasSetBack() {
+        Scene scene = Scene.ready("").image("main", 0).with(s -> {
+            s.volumes = PodWorkerState.VolumeState.NOT_MOUNTED;
+            s.failures.put(PodAction.VOLUMES, new PodWorkerState.Retry(1, Scene.NOW.plusSeconds(3600)));
+        });
+        assertThat(scene.steps()).containsExactly(new PodAction.MountVolumes());
+    }
+
+    @Test
     void startsContainersOneAfterTheOther() {
         String two = "\"containers\":[{\"name\":\"a\",\"image\":\"a:1\"},{\"name\":\"b\",\"image\":\"b:1\"}]";
         Scene scene = Scene.ready(two).image("a", 0).image("b", 0);

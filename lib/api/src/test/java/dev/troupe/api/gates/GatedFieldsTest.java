@@ -34,8 +34,8 @@ class GatedFieldsTest {
         assertThat(
                         dropped(
                                 "pods",
-                                "{\"spec\":{\"volumes\":[{\"projected\":{\"sources\":[{\"podCertificate\":{\"keyType\":\"ED25519\"}}]}}]}}"))
-                .hasToString("{\"spec\":{\"volumes\":[{\"projected\":{\"sources\":[{}]}}]}}");
+                                "{\"spec\":{\"containers\":[{\"lifecycle\":{\"stopSignal\":\"SIGUSR1\"}}]}}"))
+                .hasToString("{\"spec\":{\"containers\":[{}]}}");
     }
 
     @Test

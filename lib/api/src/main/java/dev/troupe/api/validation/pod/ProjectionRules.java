@@ -1,5 +1,9 @@
 package dev.troupe.api.validation.pod;
 
+import dev.troupe.api.validation.common.LabelRules;
+import dev.troupe.api.validation.access.TrustBundleValidation;
+import dev.troupe.api.validation.access.SignerNames;
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
@@ -10,6 +14,8 @@ import dev.troupe.api.validation.common.Path;
 final class ProjectionRules {
     private static final long TOKEN_SECONDS_MIN = 600;
     private static final long TOKEN_SECONDS_MAX = 1L << 32;
+    private static final long CERTIFICATE_SECONDS_MIN = 3600;
+    private static final List<String> KEY_TYPES = List.of("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519");
     private static final String CONFLICT = "conflicting duplicate paths";
 
     private ProjectionRules() {}
@@ -38,6 +44,10 @@ final class ProjectionRules {
             if (Fields.has(source, "clusterTrustBundle")) {
                 given++;
                 bundle(source.path("clusterTrustBundle"), taken, at.child("clusterTrustBundle"), path, errors);
+            }
+            if (Fields.has(source, "podCertificate")) {
+                given++;
+                certificate(source.path("podCertificate"), taken, at.child("podCertificate"), path, errors);
             }
             if (given > 1) {
                 errors.forbidden(at, "may not specify more than 1 volume type per source");
@@ -89,14 +99,74 @@ final class ProjectionRules {
         boolean signed = Fields.has(bundle, "signerName");
         if (named && signed) {
             errors.invalid(at, bundle, "only one of name and signerName may be used");
-        } else if (!named && !signed) {
+        } else if (named) {
+            bundleByName(bundle, at, errors);
+        } else if (signed) {
+            bundlesOfSigner(bundle, at, errors);
+        } else {
             errors.required(at, "either name or signerName must be specified");
         }
         String target = Fields.text(bundle, "path");
         if (target.isEmpty()) {
             errors.required(at.child("path"));
         }
-        FilePaths.descendingUnreserved(target, at.child("path"), errors);
+        file(target, taken, at.child("path"), volume, errors);
+    }
+
+    private static void bundleByName(JsonNode bundle, Path at, Errors errors) {
+        String name = Fields.text(bundle, "name");
+        if (name.isEmpty()) {
+            errors.required(at.child("name"), "must be a valid object name");
+        }
+        String signer = name.substring(0, Math.max(0, name.lastIndexOf(':'))).replace(':', '/');
+        for (String message : TrustBundleValidation.nameErrors(name, signer)) {
+            errors.invalid(at.child("name"), name, "not a valid clustertrustbundlename: " + message);
+        }
+        if (Fields.has(bundle, "labelSelector")) {
+            errors.invalid(at.child("labelSelector"), bundle.path("labelSelector"), "labelSelector must be unset if name is specified");
+        }
+    }
+
+    private static void bundlesOfSigner(JsonNode bundle, Path at, Errors errors) {
+        String signer = Fields.text(bundle, "signerName");
+        if (signer.isEmpty()) {
+            errors.required(at.child("signerName"), "must be a valid signer name");
+        }
+        SignerNames.check(signer, at.child("signerName"), errors);
+        LabelRules.selector(Fields.object(bundle, "labelSelector"), at.child("labelSelector"), errors);
+    }
+
+    private static void certificate(JsonNode certificate, FilePaths.Taken taken, Path at, Path volume, Errors errors) {
+        String signer = Fields.text(certificate, "signerName");
+        SignerNames.check(signer, at.child("signerName"), errors);
+        SignerNames.userAnnotations(Fields.object(certificate, "userAnnotations"), at.child("userAnnotations"), errors);
+        String keyType = Fields.text(certificate, "keyType");
+        if (!KEY_TYPES.contains(keyType)) {
+            errors.notSupported(at.child("keyType"), keyType, KEY_TYPES);
+        }
+        Long seconds = Fields.optionalNumber(certificate, "maxExpirationSeconds");
+        long maximum = SignerNames.maxExpirationSeconds(signer);
+        Path expiration = at.child("maxExpirationSeconds");
+        if (seconds != null && seconds < CERTIFICATE_SECONDS_MIN) {
+            errors.invalid(expiration, seconds, "if provided, maxExpirationSeconds must be >= " + CERTIFICATE_SECONDS_MIN);
+        } else if (seconds != null && seconds > maximum) {
+            errors.invalid(expiration, seconds, "if provided, maxExpirationSeconds must be <= " + maximum);
+        }
+        boolean hasFile = false;
+        for (String field : List.of("credentialBundlePath", "keyPath", "certificateChainPath")) {
+            String target = Fields.text(certificate, field);
+            if (!target.isEmpty()) {
+                hasFile = true;
+                file(target, taken, at.child(field), volume, errors);
+            }
+        }
+        if (!hasFile) {
+            errors.required(at, "specify at least one of credentialBundlePath, keyPath, and certificateChainPath");
+        }
+    }
+
+    private static void file(String target, FilePaths.Taken taken, Path at, Path volume, Errors errors) {
+        FilePaths.descendingUnreserved(target, at, errors);
         if (!taken.take(target)) {
             errors.invalid(volume, target, CONFLICT);
         }
