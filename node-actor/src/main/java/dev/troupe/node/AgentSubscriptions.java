@@ -37,13 +37,12 @@ final class AgentSubscriptions {
     /** Reports later changes of the {@link PodInputs} of this node's pods. */
     void followReferences(PodIndex index, Consumer<ResourceKey> listener) {
         for (FeedFilter filter : PodInputs.filters(parts.settings().name())) {
-            open.add(parts.feed()
-                    .subscribe(filter, parts.feed().head(), change -> {
-                        ResourceKey key = PodInputs.keyOf(change.object());
-                        if (index.isRead(key)) {
-                            listener.accept(key);
-                        }
-                    }));
+            open.add(parts.feed().subscribe(filter, parts.feed().head(), change -> {
+                ResourceKey key = PodInputs.keyOf(change.object());
+                if (index.isRead(key)) {
+                    listener.accept(key);
+                }
+            }));
         }
     }
 

@@ -37,7 +37,8 @@ final class PodInputs {
                 keys.add(ANY_BUNDLE);
             }
             if (CertificateSources.hasCertificate(volume)) {
-                keys.add(requestsOf(pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
+                keys.add(requestsOf(
+                        pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
             }
         }
         return keys;

@@ -8,7 +8,6 @@ import dev.troupe.node.pod.PodReport;
 import dev.troupe.node.pod.PodWorker;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.pod.PodObjectReferences;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.troupe.node;
 
-import dev.troupe.protocol.pod.CertificateSources;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +25,7 @@ import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.UserInfo;
+import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.protocol.volume.VolumeManager;
 import dev.troupe.protocol.volume.VolumePart;
 import dev.troupe.rbac.CallerClient;

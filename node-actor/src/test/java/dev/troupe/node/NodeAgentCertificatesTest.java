@@ -57,7 +57,9 @@ class NodeAgentCertificatesTest {
         List<String> first = addresses();
         agent.volumes.failure = "not issued yet";
         agent.runtime.crashSandbox(agent.running("main").sandboxId());
-        agent.passTimeUntil(Duration.ofMinutes(2), () -> agent.events.messages("FailedMount").size() == 6);
+        agent.passTimeUntil(
+                Duration.ofMinutes(2),
+                () -> agent.events.messages("FailedMount").size() == 6);
         assertThat(addresses()).isNotEqualTo(first);
         assertThat(agent.volumes.addresses).containsOnly(first, addresses()).endsWith(addresses());
         assertThat(agent.runs("main")).isFalse();

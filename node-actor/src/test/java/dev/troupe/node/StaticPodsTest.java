@@ -277,6 +277,7 @@ class StaticPodsTest {
             volumes: [{name: v, secret: {secretName: s}}] | static pods may not reference secrets
             volumes: [{name: v, configMap: {name: c}}] | static pods may not reference configmaps
             volumes: [{name: v, persistentVolumeClaim: {claimName: c}}] | may not reference persistentvolumeclaims
+            volumes: [{name: v, projected: {sources: [{clusterTrustBundle: {name: b, path: p}}]}}] | may not reference clustertrustbundles
             restartPolicy: Sometimes | spec.restartPolicy: Unsupported value
             """)
     void refusesWhatAStaticPodCannotHave(String field, String why) {

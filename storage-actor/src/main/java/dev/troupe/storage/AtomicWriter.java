@@ -1,9 +1,9 @@
 package dev.troupe.storage;
 
-import java.io.UncheckedIOException;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.storage.plan.VolumeSpec.FileContent;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

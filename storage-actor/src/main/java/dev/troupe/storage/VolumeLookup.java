@@ -1,12 +1,5 @@
 package dev.troupe.storage;
 
-import dev.troupe.storage.plan.VolumeSpec;
-import dev.troupe.storage.plan.VolumePlan;
-import io.fabric8.kubernetes.api.model.Volume;
-import java.nio.file.Path;
-import java.util.Objects;
-import dev.troupe.protocol.controller.Controller;
-import dev.troupe.storage.projection.CertificateFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -18,6 +11,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -28,16 +22,22 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.storage.csi.CsiObjects;
 import dev.troupe.storage.plan.VolumeObjects;
+import dev.troupe.storage.plan.VolumePlan;
+import dev.troupe.storage.plan.VolumeSpec;
+import dev.troupe.storage.projection.CertificateFiles;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,8 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         VolumePlan plan = new VolumePlan(pod, this);
         VolumeSpec spec = plan.volume(volume);
         if (spec instanceof VolumeSpec.Content content && volume.getProjected() != null) {
-            AtomicWriter written = new AtomicWriter(volumes.resolve(content.plugin()).resolve(content.name()));
+            AtomicWriter written =
+                    new AtomicWriter(volumes.resolve(content.plugin()).resolve(content.name()));
             return plan.withCredentials(content, volume, certificates.of(pod, volume, written::read));
         }
         return spec;

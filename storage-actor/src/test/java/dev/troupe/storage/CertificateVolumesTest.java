@@ -1,10 +1,5 @@
 package dev.troupe.storage;
 
-import dev.troupe.protocol.object.WriteOptions;
-import dev.troupe.protocol.object.WriteResponse;
-import dev.troupe.protocol.object.WriteRequest;
-import dev.troupe.protocol.object.ObjectClient;
-import java.util.concurrent.CompletionStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +10,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.pki.Pem;
+import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.protocol.volume.csi.CsiDrivers;
 import dev.troupe.storage.adapter.LoopImages;
 import dev.troupe.storage.port.HostStorage;
@@ -23,8 +22,8 @@ import dev.troupe.storage.port.Mounts;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
-import dev.troupe.testkit.StandInSigner;
 import dev.troupe.testkit.RecordedEvents;
+import dev.troupe.testkit.StandInSigner;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
@@ -42,6 +41,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +54,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings("NullAway.Init") // JUnit sets the fields before each test
 class CertificateVolumesTest {
     private static final ResourceKey BUNDLE = ResourceKey.clusterScoped(Resources.CLUSTER_TRUST_BUNDLES, "ours");
-    private static final String NOT_YET = "MountVolume.SetUp failed for volume \"v\" : credential bundle is not issued yet";
+    private static final String NOT_YET =
+            "MountVolume.SetUp failed for volume \"v\" : credential bundle is not issued yet";
 
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
@@ -90,8 +91,10 @@ class CertificateVolumesTest {
                 Mounts.class.getClassLoader(),
                 new Class<?>[] {Mounts.class},
                 (_, method, arguments) -> method.getName().equals("below") ? List.of(arguments[0]) : null);
-        VolumeLookup lookup = new VolumeLookup(new Stamping(), cluster, events, () -> clock.instant().plus(nodeClockAhead), Map::of);
-        volumes = Volumes.of(folder, new HostStorage(mounts, new LoopImages()), new NoImageMounts(), CsiDrivers.NONE, lookup);
+        VolumeLookup lookup = new VolumeLookup(
+                new Stamping(), cluster, events, () -> clock.instant().plus(nodeClockAhead), Map::of);
+        volumes = Volumes.of(
+                folder, new HostStorage(mounts, new LoopImages()), new NoImageMounts(), CsiDrivers.NONE, lookup);
     }
 
     /** Writes with the cluster's time, as an API server does. */
@@ -108,7 +111,8 @@ class CertificateVolumesTest {
     }
 
     private void putBundle(String pem) {
-        ObjectNode bundle = Json.object().put("apiVersion", "certificates.k8s.io/v1").put("kind", "ClusterTrustBundle");
+        ObjectNode bundle =
+                Json.object().put("apiVersion", "certificates.k8s.io/v1").put("kind", "ClusterTrustBundle");
         bundle.putObject("metadata").put("name", BUNDLE.name());
         bundle.putObject("spec").put("trustBundle", pem);
         cluster.put(BUNDLE, bundle);
@@ -182,12 +186,20 @@ class CertificateVolumesTest {
         "ECDSAP384, SHA256withECDSA, 120", "ECDSAP521, SHA256withECDSA, 158", "ED25519, Ed25519, 44"
     })
     void makesEachTypeOfKey(String type, String algorithm, int publicKeyBytes) throws GeneralSecurityException {
-        pod.getSpec().getVolumes().getFirst().getProjected().getSources().get(1).getPodCertificate().setKeyType(type);
+        pod.getSpec()
+                .getVolumes()
+                .getFirst()
+                .getProjected()
+                .getSources()
+                .get(1)
+                .getPodCertificate()
+                .setKeyType(type);
         byte[] key = Base64.getMimeDecoder().decode(startPod().replaceAll("-----[A-Z ]+-----", ""));
         PublicKey certified = Pem.parseCertificate(read("tls/chain.pem")).getPublicKey();
         assertThat(certified.getEncoded()).hasSize(publicKeyBytes);
         Signature signature = Signature.getInstance(algorithm);
-        signature.initSign(KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key)));
+        signature.initSign(
+                KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(key)));
         byte[] signed = signature.sign();
         signature.initVerify(certified);
         assertThat(signature.verify(signed)).isTrue();
@@ -197,9 +209,13 @@ class CertificateVolumesTest {
     void theRequestBelongsToThePodAndTheKeyStaysInItsVolume() throws IOException {
         assertHeld(NOT_YET);
         JsonNode request = onlyOpen().tree();
-        assertThat(request.at("/metadata/ownerReferences/0/uid").asText()).isEqualTo(pod.getMetadata().getUid());
+        assertThat(request.at("/metadata/ownerReferences/0/uid").asText())
+                .isEqualTo(pod.getMetadata().getUid());
         assertThat(request.at("/spec/serviceAccountUID").asText())
-                .isEqualTo(cluster.committed(Resources.SERVICE_ACCOUNTS).getFirst().header().uid());
+                .isEqualTo(cluster.committed(Resources.SERVICE_ACCOUNTS)
+                        .getFirst()
+                        .header()
+                        .uid());
         issue();
         try (Stream<Path> files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile)).allMatch(file -> file.startsWith(volume()));
@@ -261,7 +277,8 @@ class CertificateVolumesTest {
     @CsvSource({"Denied, was denied", "Failed, failed"})
     void aRefusalHoldsThePodAndIsTriedAgainAfterGrowingPauses(String type, String words) {
         assertHeld(NOT_YET);
-        String message = "PodCertificateRequest shop/%s %s, reason=\"Test\", message=\"so it is\"".formatted(onlyOpen().key().name(), words);
+        String message = "PodCertificateRequest shop/%s %s, reason=\"Test\", message=\"so it is\""
+                .formatted(onlyOpen().key().name(), words);
         for (int second = 0; second < 1800; second += 2) {
             if (!open().isEmpty()) {
                 answer(StandInSigner.answer(type, clock.instant()));
@@ -352,7 +369,9 @@ class CertificateVolumesTest {
         pass(30);
         issue();
         assertThat(read("ca.pem")).isEqualTo(signer.authority());
-        assertThat(events.messages("FailedMount")).isNotEmpty().allMatch(message -> message.endsWith("\"ours\" not found"));
+        assertThat(events.messages("FailedMount"))
+                .isNotEmpty()
+                .allMatch(message -> message.endsWith("\"ours\" not found"));
     }
 
     @Test

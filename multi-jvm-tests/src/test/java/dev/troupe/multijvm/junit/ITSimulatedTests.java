@@ -83,6 +83,24 @@ class ITSimulatedTests {
     }
 
     @Test
+    void aPodWithACertificateBecomesReady(Cluster cluster) {
+        cluster.apply("""
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: web}
+            spec:
+              containers: [{name: main, image: "web:1", volumeMounts: [{name: identity, mountPath: /identity}]}]
+              volumes:
+              - name: identity
+                projected:
+                  sources:
+                  - podCertificate: {signerName: troupe.dev/pod, keyType: ED25519, credentialBundlePath: both.pem}
+                  - clusterTrustBundle: {signerName: troupe.dev/pod, labelSelector: {}, path: ca.pem}
+            """);
+        cluster.awaitReady("pod/web");
+    }
+
+    @Test
     void hasANamespaceAndAKubeconfig(Cluster cluster) {
         assertThat(cluster.namespace()).startsWith("has-a-namespace-and-a-kubeconf-");
         assertThat(cluster.isSimulated()).isTrue();

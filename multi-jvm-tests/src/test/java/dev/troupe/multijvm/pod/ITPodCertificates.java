@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +56,8 @@ class ITPodCertificates {
         assertThat(workspace.shell("app", "cat /v0/named")).isEqualTo(dead);
         assertThat(workspace.shell("app", "cat /v1/all")).isEqualTo(sorted(List.of(alive, alsoAlive, dead)));
         assertThat(workspace.shell("app", "cat /v2/alive")).isEqualTo(sorted(List.of(alive, alsoAlive)));
-        assertThat(workspace.shell("app", "stat -Lc '%a %s' /v3/unset /v4/none /v5/absent")).isEqualTo("644 0\n".repeat(3));
+        assertThat(workspace.shell("app", "stat -Lc '%a %s' /v3/unset /v4/none /v5/absent"))
+                .isEqualTo("644 0\n".repeat(3));
 
         workspace.kubectl().run("delete", "clustertrustbundle", bundleName(workspace, "c"));
         workspace.awaitTrue(() -> workspace.shell("app", "cat /v1/all").equals(sorted(List.of(alive, alsoAlive))));
@@ -72,7 +72,10 @@ class ITPodCertificates {
         workspace.awaitEvent("named", "FailedMount", "while getting ClusterTrustBundle");
         workspace.awaitEvent("selected", "FailedMount", "matched zero ClusterTrustBundles");
         for (String pod : List.of("named", "selected")) {
-            workspace.awaitContainer(pod, "main", status -> status.at("/state/waiting/reason").asText().equals("ContainerCreating"));
+            workspace.awaitContainer(
+                    pod,
+                    "main",
+                    status -> status.at("/state/waiting/reason").asText().equals("ContainerCreating"));
         }
 
         createBundle(workspace, "a", "alive");
@@ -93,8 +96,10 @@ class ITPodCertificates {
         workspace.apply(pod("app", sources.toArray(String[]::new)));
         workspace.awaitReady("app");
 
-        assertThat(workspace.shell("app", "for i in $(seq 0 100); do cat /v$i/ca-$i; done")).isEqualTo(String.join("", authorities));
-        assertThat(workspace.shell("app", "for i in $(seq 0 100); do cat /v101/ca-$i; done")).isEqualTo(String.join("", authorities));
+        assertThat(workspace.shell("app", "for i in $(seq 0 100); do cat /v$i/ca-$i; done"))
+                .isEqualTo(String.join("", authorities));
+        assertThat(workspace.shell("app", "for i in $(seq 0 100); do cat /v101/ca-$i; done"))
+                .isEqualTo(String.join("", authorities));
         assertThat(workspace.shell("app", "cat /v102/all")).isEqualTo(sorted(authorities));
     }
 
@@ -106,16 +111,25 @@ class ITPodCertificates {
                 source.formatted("credentialBundlePath: day, userAnnotations: {" + StandInSigner.PATH + ": custom}"),
                 source.formatted("certificateChainPath: hour, maxExpirationSeconds: 3600")));
         String requests = GROUP + "namespaces/" + workspace.namespace() + "/podcertificaterequests";
-        workspace.awaitTrue(() -> workspace.api().get(requests).json().path("items").size() == 2);
+        workspace.awaitTrue(
+                () -> workspace.api().get(requests).json().path("items").size() == 2);
         workspace.awaitEvent("app", "FailedMount", "credential bundle is not issued yet");
         assertThat(workspace.pod("app").at("/status/podIP").asText()).isNotEmpty();
-        assertThat(workspace.container("app", "main").path("state").has("waiting")).isTrue();
+        assertThat(workspace.container("app", "main").path("state").has("waiting"))
+                .isTrue();
 
         StandInSigner signer = new StandInSigner();
         for (JsonNode request : workspace.api().get(requests).json().path("items")) {
             assertThat(request.at("/spec/maxExpirationSeconds").asInt()).isIn(3600, 86_400);
-            String patch = Json.object().set("status", signer.issue(request, Instant.now())).toString();
-            Api.Answer answer = workspace.api().patch("merge-patch", requests + "/" + request.at("/metadata/name").asText() + "/status", patch);
+            String patch = Json.object()
+                    .set("status", signer.issue(request, Instant.now()))
+                    .toString();
+            Api.Answer answer = workspace
+                    .api()
+                    .patch(
+                            "merge-patch",
+                            requests + "/" + request.at("/metadata/name").asText() + "/status",
+                            patch);
             assertThat(answer.code()).as(answer.body()).isEqualTo(200);
         }
         workspace.awaitReady("app");
@@ -128,9 +142,11 @@ class ITPodCertificates {
 
     @Test
     void refusesLifetimesBelowAnHourAndAbove91Days(Workspace workspace) {
-        String source = "{podCertificate: {signerName: example.com/a, keyType: ED25519, keyPath: k, maxExpirationSeconds: %d}}";
+        String source =
+                "{podCertificate: {signerName: example.com/a, keyType: ED25519, keyPath: k, maxExpirationSeconds: %d}}";
         Map.of(3599, "must be >= 3600", 7_862_401, "must be <= 7862400").forEach((seconds, message) -> {
-            Kubectl.Result result = workspace.kubectl().attempt(pod("app", source.formatted(seconds)), "apply", "-f", "-");
+            Kubectl.Result result =
+                    workspace.kubectl().attempt(pod("app", source.formatted(seconds)), "apply", "-f", "-");
             assertThat(result.exitCode()).isOne();
             assertThat(result.err()).contains("maxExpirationSeconds " + message);
         });
@@ -138,15 +154,19 @@ class ITPodCertificates {
 
     @Test
     void twoPodsAuthenticateEachOther(Workspace workspace) {
-        workspace.apply(withOpenssl(pod("server", OF_TROUPE.formatted("ED25519")))
-                .replace("[sleep, infinity]", "[/usr/bin/openssl, s_server, -www, -port, '8443', -cert, /v0/both.pem, -CAfile, /v0/ca.pem, -Verify, '1', -verify_return_error]"));
+        workspace.apply(
+                withOpenssl(pod("server", OF_TROUPE.formatted("ED25519")))
+                        .replace(
+                                "[sleep, infinity]",
+                                "[/usr/bin/openssl, s_server, -www, -port, '8443', -cert, /v0/both.pem, -CAfile, /v0/ca.pem, -Verify, '1', -verify_return_error]"));
         workspace.apply(withOpenssl(pod("client", OF_TROUPE.formatted("RSA3072"))));
         String address = workspace.awaitReady("server").at("/status/podIP").asText();
         workspace.awaitReady("client");
         workspace.awaitPort("server", 8443);
 
-        String get = "echo GET / HTTP/1.0 | /usr/bin/openssl s_client -quiet -connect %1$s:8443 -verify_ip %1$s -verify_return_error -CAfile /v0/ca.pem"
-                .formatted(address);
+        String get =
+                "echo GET / HTTP/1.0 | /usr/bin/openssl s_client -quiet -connect %1$s:8443 -verify_ip %1$s -verify_return_error -CAfile /v0/ca.pem"
+                        .formatted(address);
         assertThat(workspace.shell("client", get + " -cert /v0/both.pem"))
                 .contains("200 ok", "Client certificate", "CN=default." + workspace.namespace());
         assertThat(workspace.shell("client", get + " 2>&1 || true")).contains("certificate required");
@@ -154,16 +174,20 @@ class ITPodCertificates {
 
     @Test
     void theManualsPodGetsACertificateAndRenewsIt(Workspace workspace) throws IOException {
-        String page = Files.readString(Path.of(System.getProperty("troupe.home"), "docs/workloads/pod-certificates.md"));
+        String page =
+                Files.readString(Path.of(System.getProperty("troupe.home"), "docs/workloads/pod-certificates.md"));
         workspace.apply(page.split("```(yaml)?", -1)[1]);
         workspace.awaitReady("web");
         String file = "/run/identity/credentials.pem";
         X509Certificate first = certificate(workspace, "web", file);
-        assertThat(workspace.shell("web", "stat -fc %T /run/identity; stat -Lc '%a %u' " + file)).isEqualTo("tmpfs\n600 1000\n");
+        assertThat(workspace.shell("web", "stat -fc %T /run/identity; stat -Lc '%a %u' " + file))
+                .isEqualTo("tmpfs\n600 1000\n");
 
         workspace.kubectl().run("annotate", "pod", "web", "troupe.dev/renew-certificates=1");
-        workspace.awaitTrue(() -> !certificate(workspace, "web", file).getPublicKey().equals(first.getPublicKey()));
-        assertThat(workspace.container("web", "main").path("restartCount").asInt()).isZero();
+        workspace.awaitTrue(
+                () -> !certificate(workspace, "web", file).getPublicKey().equals(first.getPublicKey()));
+        assertThat(workspace.container("web", "main").path("restartCount").asInt())
+                .isZero();
     }
 
     /** @param volumes the sources of each projected volume, which are mounted at /v0, /v1 and so on */
@@ -189,7 +213,9 @@ class ITPodCertificates {
     private static String withOpenssl(String pod) {
         String changed = pod;
         for (String folder : List.of("usr", "lib", "lib64")) {
-            changed = changed.replace("volumeMounts: [", "volumeMounts: [{name: %1$s, mountPath: /%1$s, readOnly: true}, ".formatted(folder))
+            changed = changed.replace(
+                            "volumeMounts: [",
+                            "volumeMounts: [{name: %1$s, mountPath: /%1$s, readOnly: true}, ".formatted(folder))
                     .replace("volumes: [", "volumes: [{name: %1$s, hostPath: {path: /%1$s}}, ".formatted(folder));
         }
         return changed;
@@ -210,8 +236,13 @@ class ITPodCertificates {
     /** Returns the bundle's new CA. */
     private static String createBundle(Workspace workspace, String suffix, String state) {
         String authority = new StandInSigner().authority();
-        ObjectNode bundle = Json.object().put("apiVersion", "certificates.k8s.io/v1").put("kind", "ClusterTrustBundle");
-        bundle.putObject("metadata").put("name", bundleName(workspace, suffix)).putObject("labels").put("test", workspace.namespace()).put("state", state);
+        ObjectNode bundle =
+                Json.object().put("apiVersion", "certificates.k8s.io/v1").put("kind", "ClusterTrustBundle");
+        bundle.putObject("metadata")
+                .put("name", bundleName(workspace, suffix))
+                .putObject("labels")
+                .put("test", workspace.namespace())
+                .put("state", state);
         bundle.putObject("spec").put("signerName", signer(workspace)).put("trustBundle", authority);
         Api.Answer answer = workspace.api().post(GROUP + "clustertrustbundles", bundle.toString());
         assertThat(answer.code()).as(answer.body()).isEqualTo(201);
@@ -227,6 +258,8 @@ class ITPodCertificates {
     }
 
     private static Duration lifetime(X509Certificate certificate) {
-        return Duration.between(certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
+        return Duration.between(
+                certificate.getNotBefore().toInstant(),
+                certificate.getNotAfter().toInstant());
     }
 }

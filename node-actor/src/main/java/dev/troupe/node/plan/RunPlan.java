@@ -1,12 +1,12 @@
 package dev.troupe.node.plan;
 
-import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.node.plan.ObservedPodState.Instance;
 import dev.troupe.node.plan.ObservedPodState.Sandbox;
 import dev.troupe.node.plan.PodWorkerState.ImageState;
 import dev.troupe.node.plan.config.ContainerHash;
 import dev.troupe.node.plan.eviction.LocalStorage;
 import dev.troupe.node.plan.image.ImageVolumes;
+import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.protocol.time.DurationLimits;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -1,11 +1,11 @@
 package dev.troupe.node.pod;
 
-import dev.troupe.node.plan.UsedVolumes;
-import dev.troupe.protocol.pod.CertificateSources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.node.plan.UsedVolumes;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.CertificateSources;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
 

@@ -1,16 +1,16 @@
 package dev.troupe.placement;
 
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import java.util.stream.Stream;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The parts of a Node object that affect scheduling. Updates with equal values, such as heartbeats, can be ignored. */
 record NodeInfo(
@@ -33,7 +33,8 @@ record NodeInfo(
         return new NodeInfo(
                 node.key().name(),
                 view.spec().unschedulable(),
-                !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, Stream.of(view)).isEmpty(),
+                !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, Stream.of(view))
+                        .isEmpty(),
                 view.spec().taints(),
                 node.header().labels(),
                 allocatable.get(ResourceAmounts.CPU),

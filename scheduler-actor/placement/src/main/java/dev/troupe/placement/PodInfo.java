@@ -1,6 +1,5 @@
 package dev.troupe.placement;
 
-import dev.troupe.api.view.VolumeView;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.NodeSelectorTerm;
@@ -10,6 +9,7 @@ import dev.troupe.api.view.AffinityView;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
+import dev.troupe.api.view.VolumeView;
 import dev.troupe.placement.device.ClaimReference;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;

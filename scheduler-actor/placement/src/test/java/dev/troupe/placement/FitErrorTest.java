@@ -1,16 +1,16 @@
 package dev.troupe.placement;
 
-import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.node.ClusterVersion;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.placement.filter.Filter;
 import dev.troupe.placement.score.Score;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.PodBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -63,14 +63,18 @@ class FitErrorTest {
     }
 
     private static StoredObject nodeOfTroupe(List<String> features) {
-        return Builders.node("n1").with(node -> {
-            node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
-            features.forEach(node.withArray("/status/declaredFeatures")::add);
-        }).stored();
+        return Builders.node("n1")
+                .with(node -> {
+                    node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
+                    features.forEach(node.withArray("/status/declaredFeatures")::add);
+                })
+                .stored();
     }
 
     private static PodBuilder projecting(String source) {
-        return Builders.pod("default", "web").with(pod -> pod.withObject("/spec/volumes/0/projected/sources/0").putObject(source));
+        return Builders.pod("default", "web")
+                .with(pod ->
+                        pod.withObject("/spec/volumes/0/projected/sources/0").putObject(source));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.troupe.storage.plan;
 
-import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.pod.CertificateSources;
 import dev.troupe.protocol.pod.PodFields;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.storage.plan.VolumeSpec.FileContent;
@@ -287,7 +287,8 @@ public final class VolumePlan {
      */
     public VolumeSpec withCredentials(VolumeSpec.Content content, Volume volume, Map<String, String> texts) {
         Map<String, FileContent> files = new LinkedHashMap<>(content.files());
-        texts.forEach((path, text) -> files.put(path, credential(text, volume.getProjected().getDefaultMode())));
+        texts.forEach((path, text) ->
+                files.put(path, credential(text, volume.getProjected().getDefaultMode())));
         return new VolumeSpec.Content(content.name(), content.plugin(), content.inMemory(), files);
     }
 

@@ -84,7 +84,8 @@ public final class CertificateFiles {
             if (sources.get(i).getPodCertificate() == null) {
                 continue;
             }
-            Optional<CertificateTerms> terms = written.apply(CertificateTerms.path(i)).map(CertificateTerms::parse);
+            Optional<CertificateTerms> terms =
+                    written.apply(CertificateTerms.path(i)).map(CertificateTerms::parse);
             if (terms.isEmpty() || !terms.get().addresses().equals(CertificateSources.addresses(pod))) {
                 throw VolumePlan.failure(volume.getName(), PodCertificate.NOT_YET);
             }
@@ -97,7 +98,9 @@ public final class CertificateFiles {
 
     private BiConsumer<String, String> warningsAbout(Pod pod) {
         ResourceKey key = new ResourceKey(
-                Resources.PODS, pod.getMetadata().getNamespace(), pod.getMetadata().getName());
+                Resources.PODS,
+                pod.getMetadata().getNamespace(),
+                pod.getMetadata().getName());
         return (reason, message) -> api.feed()
                 .find(key)
                 .ifPresent(object -> api.events().record(object, "", "Warning", reason, message, "kubelet"));

@@ -1,15 +1,14 @@
 package dev.troupe.storage.projection;
 
-import dev.troupe.protocol.object.StoredObject;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.pki.PodKeyPair;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.pod.CertificateSources;
@@ -28,8 +27,7 @@ import java.util.UUID;
  * @param request the key of the PodCertificateRequest
  * @param addresses those of the pod when the keys were made
  */
-record PendingCertificate(
-        ResourceKey request, PodKeyPair keys, List<String> addresses, String renewalMark) {
+record PendingCertificate(ResourceKey request, PodKeyPair keys, List<String> addresses, String renewalMark) {
     /** Limits the requests of a pod whose signer wants it to renew at once. */
     private static final Duration SHORTEST_USE = Duration.ofMinutes(1);
 
@@ -73,7 +71,8 @@ record PendingCertificate(
         }
         return objects.write(new WriteRequest.Create(request, object, WriteOptions.internal("kubelet", now)))
                 .toCompletableFuture()
-                .join().object();
+                .join()
+                .object();
     }
 
     private static String uid(ResourceKey key, ObjectClient objects) {

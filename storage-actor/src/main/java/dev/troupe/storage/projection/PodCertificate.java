@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.validation.access.PemBlock;
 import dev.troupe.pki.Pem;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
@@ -115,7 +116,10 @@ final class PodCertificate {
         if (terms == null || !terms.addresses().equals(addresses)) {
             throw new VolumeFailure(trouble);
         }
-        warnOnce(now.isAfter(terms.refreshAt().plus(OVERDUE)), "CertificateOverdueForRefresh", "PodCertificate refresh overdue");
+        warnOnce(
+                now.isAfter(terms.refreshAt().plus(OVERDUE)),
+                "CertificateOverdueForRefresh",
+                "PodCertificate refresh overdue");
         warnOnce(now.isAfter(terms.expiresAt()), "CertificateExpired", "PodCertificate expired");
         Map<String, String> all = new HashMap<>(files);
         all.put(termsPath, terms.text());
@@ -153,7 +157,8 @@ final class PodCertificate {
         try {
             Instant sent = api.clock().instant();
             StoredObject created = pending.send(pod, source, api.objects(), sent);
-            clockAheadSeconds = sent.getEpochSecond() - created.metadata().creationTimestamp().getEpochSecond();
+            clockAheadSeconds = sent.getEpochSecond()
+                    - created.metadata().creationTimestamp().getEpochSecond();
         } catch (CompletionException e) {
             if (Failures.cause(e) instanceof ApiException refusal && refusal.code() == 409) {
                 return; // an earlier attempt has created it, and the feed is behind
@@ -178,7 +183,7 @@ final class PodCertificate {
 
     private void accept(PendingCertificate asked, JsonNode request, Instant now) {
         pending = null;
-        List<X509Certificate> chain = Pem.parseCertificates(Json.text(request.path("status"), "certificateChain"));
+        List<X509Certificate> chain = PemBlock.certificates(Json.text(request.path("status"), "certificateChain"));
         if (!asked.keys().isCertifiedBy(chain.getFirst())) {
             trouble = "PodCertificateRequest " + name(asked) + " has a certificate for another key";
             warn.accept("Failed", trouble);

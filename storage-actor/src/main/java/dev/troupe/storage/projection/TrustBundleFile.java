@@ -4,6 +4,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.validation.access.PemBlock;
 import dev.troupe.pki.Pem;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -28,7 +29,7 @@ final class TrustBundleFile {
             throw new VolumeFailure(whyEmpty(source));
         }
         return bundles.stream()
-                .flatMap(bundle -> Pem.parseCertificates(spec(bundle, "trustBundle")).stream())
+                .flatMap(bundle -> PemBlock.certificates(spec(bundle, "trustBundle")).stream())
                 .map(Pem::certificate)
                 .distinct()
                 .sorted()

@@ -31,7 +31,8 @@ public final class StandInSigner {
     /** The user annotation whose value is the path of the certificate's URI. */
     public static final String PATH = "example.com/path";
 
-    private final Identity authority = CertificateAuthority.create("signer of tests", Instant.now()).self();
+    private final Identity authority =
+            CertificateAuthority.create("signer of tests", Instant.now()).self();
     private final AtomicLong serial = new AtomicLong();
 
     /** Returns the CA in PEM. */
@@ -65,7 +66,8 @@ public final class StandInSigner {
     private X509Certificate sign(JsonNode spec, Instant from, Instant until) {
         String uri = "spiffe://example.com/" + Json.text(spec.path("unverifiedUserAnnotations"), PATH);
         try {
-            var stub = new JcaPKCS10CertificationRequest(Base64.getDecoder().decode(Json.text(spec, "stubPKCS10Request")));
+            var stub =
+                    new JcaPKCS10CertificationRequest(Base64.getDecoder().decode(Json.text(spec, "stubPKCS10Request")));
             X509CertificateHolder signed = new JcaX509v3CertificateBuilder(
                             authority.certificate(),
                             BigInteger.valueOf(serial.incrementAndGet()),

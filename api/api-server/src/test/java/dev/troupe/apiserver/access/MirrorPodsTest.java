@@ -117,6 +117,8 @@ final class MirrorPodsTest {
             /spec/volumes/0 | {"persistentVolumeClaim":{"claimName":"c"}} | reference persistentvolumeclaims
             /spec/volumes/0 | {"csi":{"driver":"d"}} | reference csidrivers (via CSI volumes)
             /spec/volumes/0 | {"projected":{"sources":[{"serviceAccountToken":{"path":"t"}}]}} | (via projected volumes)
+            /spec/volumes/0 | {"projected":{"sources":[{"clusterTrustBundle":{"name":"b","path":"t"}}]}} | reference clustertrustbundles
+            /spec/volumes/0 | {"projected":{"sources":[{"podCertificate":{"keyPath":"t"}}]}} | reference podcertificates
             """)
     void aWorkerCreatesNoOtherPods(String part, String fields, String why) throws Exception {
         ObjectNode pod = mirror("other");

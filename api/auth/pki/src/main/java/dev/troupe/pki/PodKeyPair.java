@@ -71,6 +71,7 @@ public final class PodKeyPair {
 
     /** Returns whether a certificate is for these keys. */
     public boolean isCertifiedBy(X509Certificate certificate) {
-        return Arrays.equals(certificate.getPublicKey().getEncoded(), keys.getPublic().getEncoded());
+        return Arrays.equals(
+                certificate.getPublicKey().getEncoded(), keys.getPublic().getEncoded());
     }
 }

@@ -53,7 +53,8 @@ public final class MemberTls implements SSLEngineProvider {
     private static SSLContext context() {
         try {
             PodIdentityFiles files = PodIdentityFiles.read();
-            TrustManager trust = new SameAccountTrust(files.anyPod(), files.chain().get(0));
+            TrustManager trust =
+                    new SameAccountTrust(files.anyPod(), files.chain().get(0));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(files.keyManagers(), new TrustManager[] {trust}, null);
             return context;

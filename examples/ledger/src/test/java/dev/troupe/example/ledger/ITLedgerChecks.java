@@ -1,6 +1,5 @@
 package dev.troupe.example.ledger;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.junit.Cluster;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,14 +70,16 @@ class ITLedgerChecks extends ITLedger {
 
         // The stranger's service account has the same name, in the test's namespace.
         cluster.apply("{apiVersion: v1, kind: ServiceAccount, metadata: {name: ledger}}");
-        assertThat(probe(cluster.within(Duration.ofMinutes(5)), "stranger", address, "none")).startsWith("refused");
+        assertThat(probe(cluster.within(Duration.ofMinutes(5)), "stranger", address, "none"))
+                .startsWith("refused");
         assertThat(ledger.logs(member)).containsPattern("refused spiffe://.*/ns/" + cluster.namespace() + "/sa/ledger");
 
         String before = probe(ledger, "before", address, "none");
         assertThat(before).startsWith("serial");
         kubectl(cluster, "annotate pods -l app=ledger troupe.dev/renew-certificates=1");
         assertThat(probe(ledger, "after", address, before)).startsWith("serial").isNotEqualTo(before);
-        assertThat(ledger.field(member, ".status.containerStatuses[0].containerID")).isEqualTo(container);
+        assertThat(ledger.field(member, ".status.containerStatuses[0].containerID"))
+                .isEqualTo(container);
     }
 
     /** Runs {@link MemberProbe} in a pod until its result differs from the outdated one. */

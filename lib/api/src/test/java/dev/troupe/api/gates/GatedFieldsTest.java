@@ -31,10 +31,7 @@ class GatedFieldsTest {
 
     @Test
     void elementsOfListsStay() {
-        assertThat(
-                        dropped(
-                                "pods",
-                                "{\"spec\":{\"containers\":[{\"lifecycle\":{\"stopSignal\":\"SIGUSR1\"}}]}}"))
+        assertThat(dropped("pods", "{\"spec\":{\"containers\":[{\"lifecycle\":{\"stopSignal\":\"SIGUSR1\"}}]}}"))
                 .hasToString("{\"spec\":{\"containers\":[{}]}}");
     }
 

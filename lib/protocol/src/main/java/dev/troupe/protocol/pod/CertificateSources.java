@@ -1,12 +1,12 @@
 package dev.troupe.protocol.pod;
 
-import io.fabric8.kubernetes.api.model.PodCertificateProjection;
-import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCertificateProjection;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What the agent and the volumes both need to know about the sources {@code podCertificate} and {@code clusterTrustBundle}. */
 public final class CertificateSources {
@@ -34,7 +34,10 @@ public final class CertificateSources {
         if (certificate == null) {
             return List.of();
         }
-        return Stream.of(certificate.getCredentialBundlePath(), certificate.getKeyPath(), certificate.getCertificateChainPath())
+        return Stream.of(
+                        certificate.getCredentialBundlePath(),
+                        certificate.getKeyPath(),
+                        certificate.getCertificateChainPath())
                 .filter(path -> path != null && !path.isEmpty())
                 .toList();
     }

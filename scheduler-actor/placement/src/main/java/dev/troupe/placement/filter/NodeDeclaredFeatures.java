@@ -1,6 +1,5 @@
 package dev.troupe.placement.filter;
 
-import dev.troupe.api.select.Taint;
 import dev.troupe.placement.ClusterEvent;
 import dev.troupe.placement.NodeTable;
 import dev.troupe.placement.PodInfo;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,14 @@ public record PemBlock(String type, List<String> lines) {
             }
         }
         return blocks;
+    }
+
+    /** Returns the certificates of a text that validation has accepted. Other parsers could also find some in its comments. */
+    public static List<X509Certificate> certificates(String text) {
+        return parse(text).stream()
+                .map(PemBlock::certificate)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     public boolean isCertificate() {

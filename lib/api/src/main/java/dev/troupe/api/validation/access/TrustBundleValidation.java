@@ -40,7 +40,8 @@ public final class TrustBundleValidation implements KindValidation {
         }
     }
 
-    private static List<String> nameErrors(String name, String signer) {
+    /** @param signer empty for a bundle without one */
+    public static List<String> nameErrors(String name, String signer) {
         if (signer.isEmpty()) {
             return name.contains(":")
                     ? List.of("ClusterTrustBundle without signer name must not have \":\" in its name")

@@ -1,21 +1,22 @@
 package dev.troupe.api.validation.pod;
 
-import dev.troupe.api.validation.common.LabelRules;
-import dev.troupe.api.validation.access.TrustBundleValidation;
-import dev.troupe.api.validation.access.SignerNames;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.validation.access.SignerNames;
+import dev.troupe.api.validation.access.TrustBundleValidation;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.FilePaths;
+import dev.troupe.api.validation.common.LabelRules;
 import dev.troupe.api.validation.common.Path;
+import java.util.List;
 
 /** Validates {@code projected} volumes, which combine files of several sources in one directory. */
 final class ProjectionRules {
     private static final long TOKEN_SECONDS_MIN = 600;
     private static final long TOKEN_SECONDS_MAX = 1L << 32;
     private static final long CERTIFICATE_SECONDS_MIN = 3600;
-    private static final List<String> KEY_TYPES = List.of("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519");
+    private static final List<String> KEY_TYPES =
+            List.of("RSA3072", "RSA4096", "ECDSAP256", "ECDSAP384", "ECDSAP521", "ED25519");
     private static final String CONFLICT = "conflicting duplicate paths";
 
     private ProjectionRules() {}
@@ -123,7 +124,10 @@ final class ProjectionRules {
             errors.invalid(at.child("name"), name, "not a valid clustertrustbundlename: " + message);
         }
         if (Fields.has(bundle, "labelSelector")) {
-            errors.invalid(at.child("labelSelector"), bundle.path("labelSelector"), "labelSelector must be unset if name is specified");
+            errors.invalid(
+                    at.child("labelSelector"),
+                    bundle.path("labelSelector"),
+                    "labelSelector must be unset if name is specified");
         }
     }
 
@@ -148,7 +152,8 @@ final class ProjectionRules {
         long maximum = SignerNames.maxExpirationSeconds(signer);
         Path expiration = at.child("maxExpirationSeconds");
         if (seconds != null && seconds < CERTIFICATE_SECONDS_MIN) {
-            errors.invalid(expiration, seconds, "if provided, maxExpirationSeconds must be >= " + CERTIFICATE_SECONDS_MIN);
+            errors.invalid(
+                    expiration, seconds, "if provided, maxExpirationSeconds must be >= " + CERTIFICATE_SECONDS_MIN);
         } else if (seconds != null && seconds > maximum) {
             errors.invalid(expiration, seconds, "if provided, maxExpirationSeconds must be <= " + maximum);
         }

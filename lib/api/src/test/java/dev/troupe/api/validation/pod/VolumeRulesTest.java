@@ -99,23 +99,29 @@ class VolumeRulesTest {
 
     @Test
     void checksTrustBundles() {
-        assertThat(source("clusterTrustBundle: {name: 'example.com:a:b', path: p}")).isEmpty();
-        assertThat(source("clusterTrustBundle: {signerName: example.com/a, labelSelector: {}, path: p}")).isEmpty();
-        assertThat(source("clusterTrustBundle: {path: p}")).containsExactly(": Required value: either name or signerName must be specified");
+        assertThat(source("clusterTrustBundle: {name: 'example.com:a:b', path: p}"))
+                .isEmpty();
+        assertThat(source("clusterTrustBundle: {signerName: example.com/a, labelSelector: {}, path: p}"))
+                .isEmpty();
+        assertThat(source("clusterTrustBundle: {path: p}"))
+                .containsExactly(": Required value: either name or signerName must be specified");
         assertThat(source("clusterTrustBundle: {name: 'example.com:a:B', labelSelector: {}, path: p}"))
                 .satisfiesExactly(
-                        error -> assertThat(error).contains("not a valid clustertrustbundlename: a lowercase RFC 1123 subdomain"),
+                        error -> assertThat(error)
+                                .contains("not a valid clustertrustbundlename: a lowercase RFC 1123 subdomain"),
                         error -> assertThat(error).endsWith("labelSelector must be unset if name is specified"));
         assertThat(source("clusterTrustBundle: {signerName: a, labelSelector: {matchLabels: {'-': b}}, path: p}"))
                 .satisfiesExactly(
-                        error -> assertThat(error).startsWith(".signerName: Invalid value: \"a\": must be a fully qualified"),
+                        error -> assertThat(error)
+                                .startsWith(".signerName: Invalid value: \"a\": must be a fully qualified"),
                         error -> assertThat(error).startsWith(".labelSelector.matchLabels: Invalid value: \"-\""));
     }
 
     @Test
     void checksPodCertificates() {
         String valid = "podCertificate: {signerName: example.com/a, keyType: ED25519, keyPath: k, %s}";
-        assertThat(source(valid.formatted("maxExpirationSeconds: 7862400, userAnnotations: {example.com/a: b}"))).isEmpty();
+        assertThat(source(valid.formatted("maxExpirationSeconds: 7862400, userAnnotations: {example.com/a: b}")))
+                .isEmpty();
         assertThat(source("podCertificate: {keyType: DSA, maxExpirationSeconds: 0}"))
                 .containsExactly(
                         ".signerName: Required value",
@@ -123,7 +129,8 @@ class VolumeRulesTest {
                                 + " \"ECDSAP384\", \"ECDSAP521\", \"ED25519\"",
                         ".maxExpirationSeconds: Invalid value: 0: if provided, maxExpirationSeconds must be >= 3600",
                         ": Required value: specify at least one of credentialBundlePath, keyPath, and certificateChainPath");
-        assertThat(source(valid.formatted("userAnnotations: {a: b}, credentialBundlePath: ..certificate-0, certificateChainPath: k")))
+        assertThat(source(valid.formatted(
+                        "userAnnotations: {a: b}, credentialBundlePath: ..certificate-0, certificateChainPath: k")))
                 .containsExactly(
                         ".userAnnotations: Invalid value: \"a\": must be a domain-prefixed key (such as \"acme.io/foo\")",
                         ".credentialBundlePath: Invalid value: \"..certificate-0\": must not start with '..'",
