@@ -263,7 +263,6 @@ class CertificateVolumesTest {
     @Test
     void anotherAddressHoldsThePodUntilItHasANewCertificate() {
         String key = startPod();
-        clock.advance(Duration.ofSeconds(5));
         moveTo("10.0.0.6");
         assertHeld(NOT_YET);
         startTroupe();

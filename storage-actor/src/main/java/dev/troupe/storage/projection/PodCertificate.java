@@ -192,7 +192,7 @@ final class PodCertificate {
         terms = asked.terms(request, clockAheadSeconds, now);
         files = layOut(asked.keys().privateKey(), Pem.certificates(chain));
         attempts = 0;
-        nextAttempt = now.plus(REQUESTS.first());
+        nextAttempt = now;
         warned.clear();
     }
 

@@ -17,9 +17,9 @@ import scala.Option;
  * <p>Pekko's RotatingKeysSSLEngineProvider does not fit: it trusts only the first CA of a file, and it reads the key and the certificate
  * separately, so it can get them from both sides of a renewal.
  */
-public final class MemberTls implements SSLEngineProvider {
+public final class LedgerTls implements SSLEngineProvider {
     /** Pekko calls this constructor. */
-    public MemberTls(ActorSystem system) {}
+    public LedgerTls(ActorSystem system) {}
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
