@@ -8,7 +8,6 @@ import dev.troupe.node.pod.PodReport;
 import dev.troupe.node.pod.PodWorker;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.pod.PodObjectReferences;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -87,7 +86,7 @@ final class PodRouter {
     }
 
     private void update(String uid, PodObject pod) {
-        index.reads(uid, PodObjectReferences.of(pod.pod()));
+        index.reads(uid, PodInputs.of(pod.pod()));
         if (workers.has(uid)) {
             workers.tell(uid, new PodWorker.Desired(pod));
         } else if (foundAtStart.contains(uid) || lastListing.containsKey(uid)) {
@@ -147,7 +146,7 @@ final class PodRouter {
         return workers.spawn(dependencies.pods(), uid, fresh);
     }
 
-    /** @param key of a ConfigMap or a Secret */
+    /** @param key one of {@link PodInputs} */
     void referenceChanged(ResourceKey key) {
         index.readersOf(key).forEach(uid -> workers.tell(uid, new PodWorker.ReferencesChanged()));
     }

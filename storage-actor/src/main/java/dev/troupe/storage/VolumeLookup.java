@@ -11,6 +11,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -21,16 +22,22 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import dev.troupe.storage.csi.CsiObjects;
 import dev.troupe.storage.plan.VolumeObjects;
+import dev.troupe.storage.plan.VolumePlan;
+import dev.troupe.storage.plan.VolumeSpec;
+import dev.troupe.storage.projection.CertificateFiles;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Volume;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +49,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
     private final EventRecorder events;
     private final InstantSource clock;
     private final PodTokens tokens;
+    private final CertificateFiles certificates;
     private final Supplier<Map<String, Quantity>> allocatable;
 
     /** @param allocatable what pods may use of this node, for the downward API */
@@ -56,6 +64,7 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         this.events = events;
         this.clock = clock;
         this.tokens = new PodTokens(objects, feed, clock);
+        this.certificates = new CertificateFiles(new Controller.Context(objects, feed, events, clock));
         this.allocatable = allocatable;
     }
 
@@ -63,8 +72,33 @@ public final class VolumeLookup implements VolumeObjects, CsiObjects {
         return clock;
     }
 
+    /** @param volumes the folder of the pod's volumes */
+    VolumeSpec plan(Pod pod, Volume volume, Path volumes) {
+        VolumePlan plan = new VolumePlan(pod, this);
+        VolumeSpec spec = plan.volume(volume);
+        if (spec instanceof VolumeSpec.Content content && volume.getProjected() != null) {
+            AtomicWriter written =
+                    new AtomicWriter(volumes.resolve(content.plugin()).resolve(content.name()));
+            return plan.withCredentials(content, volume, certificates.of(pod, volume, written::read));
+        }
+        return spec;
+    }
+
+    /**
+     * Fails if a mounted volume still has a certificate for the address of an earlier sandbox.
+     *
+     * @param paths those of the pod's volumes, by their names
+     */
+    void requireCertificates(Pod pod, Map<String, Path> paths) {
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            Path path = Objects.requireNonNull(paths.get(volume.getName()));
+            CertificateFiles.requirePresentAddresses(pod, volume, new AtomicWriter(path)::read);
+        }
+    }
+
     void forget(String podUid) {
         tokens.forget(podUid);
+        certificates.forget(podUid);
     }
 
     @Override

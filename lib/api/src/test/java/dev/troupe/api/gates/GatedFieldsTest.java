@@ -31,11 +31,8 @@ class GatedFieldsTest {
 
     @Test
     void elementsOfListsStay() {
-        assertThat(
-                        dropped(
-                                "pods",
-                                "{\"spec\":{\"volumes\":[{\"projected\":{\"sources\":[{\"podCertificate\":{\"keyType\":\"ED25519\"}}]}}]}}"))
-                .hasToString("{\"spec\":{\"volumes\":[{\"projected\":{\"sources\":[{}]}}]}}");
+        assertThat(dropped("pods", "{\"spec\":{\"containers\":[{\"lifecycle\":{\"stopSignal\":\"SIGUSR1\"}}]}}"))
+                .hasToString("{\"spec\":{\"containers\":[{}]}}");
     }
 
     @Test

@@ -40,12 +40,6 @@ class FieldsPageTest {
                     "core.v1.Lifecycle.stopSignal",
                     Map.entry("pods", "containers: [{name: a, lifecycle: {stopSignal: SIGUSR1}}]")),
             Map.entry(
-                    "core.v1.VolumeProjection.clusterTrustBundle",
-                    Map.entry("pods", "volumes: [{projected: {sources: [{clusterTrustBundle: {path: a}}]}}]")),
-            Map.entry(
-                    "core.v1.VolumeProjection.podCertificate",
-                    Map.entry("pods", "volumes: [{projected: {sources: [{podCertificate: {keyType: a}}]}}]")),
-            Map.entry(
                     "resource.v1.Device.nodeAllocatableResourceMappings",
                     Map.entry(
                             "resourceslices.resource.k8s.io",
