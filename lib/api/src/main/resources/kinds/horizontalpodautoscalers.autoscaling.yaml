@@ -17,6 +17,3 @@ code:
   printer: dev.troupe.apiserver.table.AutoscalerPrinter
   strategy: dev.troupe.engine.ResourceStrategy#COUNTED
   controller: dev.troupe.workload.autoscaling.AutoscalerController
-addedFields:
-  io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition:
-  - {name: observedGeneration, number: 6, type: long, keepsZero: true, description: The generation of the autoscaler for which this condition was set.}

@@ -249,9 +249,7 @@ final class AdapterAutoscalingTest {
         awaitSize("worker", 0);
         assertThat(kubectl.run("describe", "hpa", "worker").output())
                 .containsPattern("ScaledToZero +True +ScaledToZero");
-        assertThat(Conditions.find(autoscaler("worker"), "ScaledToZero")
-                        .path("observedGeneration")
-                        .asInt())
+        assertThat(autoscaler("worker").at("/status/observedGeneration").asInt())
                 .isEqualTo(2);
         adapter.metrics.put("jobs", queue("{value: '25'}"));
         kubectl.run("patch", "hpa", "worker", "-p", "{\"spec\":{\"maxReplicas\":8}}"); // begins a round at once

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the kind's own classes
  * @param custom the versions of a custom kind; null for built-in kinds
  */
-@JsonIgnoreProperties({"addedFields", "types"})
+@JsonIgnoreProperties("types")
 public record KindDefinition(
         String group,
         String version,

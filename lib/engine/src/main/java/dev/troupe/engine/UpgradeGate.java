@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.api.gates.NewerApi;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
@@ -13,6 +14,7 @@ import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,8 @@ public final class UpgradeGate {
     /** For objects that no node reads. */
     public static final UpgradeGate OPEN = new UpgradeGate(List::of);
 
+    private static final Set<String> MADE_FROM_TEMPLATES =
+            Set.of(Resources.JOBS, Resources.PODS, Resources.REPLICA_SETS);
     private static final int NAMED_NODES = 5;
 
     private final Supplier<List<String>> olderNodes;
@@ -58,7 +62,7 @@ public final class UpgradeGate {
         List<String> warnings = new ArrayList<>();
         for (NewerApi.Field field : NewerApi.fieldsOf(kind)) {
             boolean beginsToUse = field.isUsedBy(next) && (before == null || !field.isUsedBy(before));
-            if (!beginsToUse || hasController(next)) {
+            if (!beginsToUse || isMadeFromTemplate(kind, next)) {
                 continue;
             }
             List<String> older = olderNodes.get();
@@ -74,8 +78,9 @@ public final class UpgradeGate {
         return warnings;
     }
 
-    private static boolean hasController(JsonNode object) {
-        return ObjectMetaView.of(object).ownerReferences().stream().anyMatch(OwnerReferenceView::controller);
+    private static boolean isMadeFromTemplate(KindDefinition kind, JsonNode object) {
+        return MADE_FROM_TEMPLATES.contains(kind.resource())
+                && ObjectMetaView.of(object).ownerReferences().stream().anyMatch(OwnerReferenceView::controller);
     }
 
     private static String needsUpgradeOf(List<String> older) {

@@ -15,10 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What Kubernetes' artifacts lack. Definition files describe whole types under {@code types}, and newer fields of published
- * types under {@code addedFields}.
- */
+/** Types that Kubernetes does not have: definition files of Troupe's own kinds describe them under {@code types}. */
 final class OwnTypes {
     private static final String METADATA = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta";
     private static final String LIST_METADATA = "io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta";
@@ -44,10 +41,7 @@ final class OwnTypes {
     private OwnTypes() {}
 
     @JsonIgnoreProperties(ignoreUnknown = true)
-    private record Definition(
-            String schema,
-            @Nullable List<Type> types,
-            @Nullable Map<String, List<Property>> addedFields) {}
+    private record Definition(String schema, @Nullable List<Type> types) {}
 
     private record Type(String name, String description, List<Property> fields) {}
 
@@ -69,10 +63,10 @@ final class OwnTypes {
             boolean atomic,
             @Nullable String mergeKey) {}
 
-    /** Returns the published types together with what the definitions in a folder describe, by full name. */
-    static Map<String, TypeModel> read(Path kinds, Map<String, TypeModel> published) throws IOException {
+    /** All types that the definitions in a folder describe, by full name. */
+    static Map<String, TypeModel> read(Path kinds) throws IOException {
         ObjectMapper yaml = new ObjectMapper(new YAMLFactory());
-        Map<String, TypeModel> models = new TreeMap<>(published);
+        Map<String, TypeModel> models = new TreeMap<>();
         List<Path> files;
         try (Stream<Path> listing = Files.list(kinds)) {
             files = listing.filter(file -> file.toString().endsWith(".yaml")).toList();
@@ -87,27 +81,8 @@ final class OwnTypes {
                     models.put(type.name() + "List", list(type.name(), numbered));
                 }
             }
-            if (definition.addedFields() != null) {
-                definition.addedFields().forEach((name, added) -> models.put(name, extended(name, published, added)));
-            }
         }
         return models;
-    }
-
-    private static TypeModel extended(String name, Map<String, TypeModel> published, List<Property> added) {
-        TypeModel type = published.get(name);
-        if (type == null) {
-            throw new IllegalStateException("addedFields names " + name + ", which is no published type");
-        }
-        List<Field> fields = new ArrayList<>(type.fields());
-        for (Property property : added) {
-            if (fields.stream().anyMatch(field -> field.name().equals(property.name()))) {
-                throw new IllegalStateException(
-                        name + " has " + property.name() + " already; remove it from addedFields");
-            }
-            fields.add(field(property));
-        }
-        return new TypeModel(type.name(), type.description(), type.kind(), type.atomic(), fields, type.embedded());
     }
 
     private static TypeModel list(String kind, boolean numbered) {

@@ -110,10 +110,7 @@ final class AutoscalerReconciler implements ObjectReconciler {
         }
     }
 
-    /**
-     * The present status with the generation of this round, which the conditions then get too. Older nodes neither count an
-     * autoscaler's generations nor know that field of a condition.
-     */
+    /** The present status with the generation of this round. Older nodes do not count an autoscaler's generations. */
     private ObjectNode withObservedGeneration(StoredObject self) {
         ObjectNode status = Json.child(self.tree(), "status");
         long generation = self.metadata().generation();

@@ -160,8 +160,6 @@ class ScaleToZeroTest {
         round(1);
         assertThat(harness.status(AUTOSCALER).path("observedGeneration").asInt())
                 .isEqualTo(2);
-        assertThat(condition("ScalingActive").path("observedGeneration").asInt())
-                .isEqualTo(2);
         harness.cluster.edit(
                 harness.node("old").key(),
                 node -> node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));

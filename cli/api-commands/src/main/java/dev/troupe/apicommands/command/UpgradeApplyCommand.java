@@ -5,7 +5,6 @@ import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.upgrade.ChangedIngresses;
 import dev.troupe.apicommands.upgrade.PackageFile;
 import dev.troupe.apicommands.upgrade.RemoteNodes;
-import dev.troupe.apicommands.upgrade.RollbackLoss;
 import dev.troupe.apicommands.upgrade.RollingUpgrade;
 import dev.troupe.apicommands.upgrade.UpgradeProgress;
 import dev.troupe.host.terminal.TerminalStream;
@@ -14,9 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -73,20 +70,9 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                         "Also goes back to a version that cannot mount the volumes in the pool. Their pods then do not start.")
         private boolean ignoresPool;
 
-        @Option(
-                names = "--ignore-objects",
-                description =
-                        "Also goes back to a version that does not know the kinds or fields of some objects. These then have no effect.")
-        private boolean ignoresObjects;
-
         @Override
         public Integer call() throws IOException {
-            if (ignoresPool) {
-                common.accepted.add(RollbackLoss.POOL);
-            }
-            if (ignoresObjects) {
-                common.accepted.add(RollbackLoss.NEWER_OBJECTS);
-            }
+            common.ignoresPool = ignoresPool;
             return common.run(common.read(), true, false);
         }
     }
@@ -111,7 +97,7 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                 description = "How long a node may take to become ready (default: 10m).")
         private String timeout = "10m";
 
-        private final Set<RollbackLoss> accepted = EnumSet.noneOf(RollbackLoss.class);
+        private boolean ignoresPool;
 
         List<PackageFile> read() throws IOException {
             List<PackageFile> files = new ArrayList<>();
@@ -138,7 +124,7 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                 ChangedIngresses.lines(credentials).forEach(TerminalStream.messages(System.out));
             }
             try (RemoteNodes cluster = new RemoteNodes(credentials)) {
-                new RollingUpgrade(cluster, files, request, accepted, progress).run(nodes);
+                new RollingUpgrade(cluster, files, request, ignoresPool, progress).run(nodes);
             }
             return 0;
         }

@@ -7,21 +7,20 @@ import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /** Refuses to take a node back to a version under which something in the cluster would stop working. */
 final class RollbackChecks {
     private static final int NAMED_OBJECTS = 50;
 
     private final UpgradeNodes cluster;
-    private final Set<RollbackLoss> accepted;
+    private final boolean ignoresPool;
     private final UpgradeProgress progress;
     private final Duration timeout;
     private boolean hasSearchedObjects;
 
-    RollbackChecks(UpgradeNodes cluster, Set<RollbackLoss> accepted, UpgradeProgress progress, Duration timeout) {
+    RollbackChecks(UpgradeNodes cluster, boolean ignoresPool, UpgradeProgress progress, Duration timeout) {
         this.cluster = cluster;
-        this.accepted = accepted;
+        this.ignoresPool = ignoresPool;
         this.progress = progress;
         this.timeout = timeout;
     }
@@ -29,12 +28,12 @@ final class RollbackChecks {
     /** @throws IOException with what would stop working, and what the user can do */
     void require(Node node, UpgradeStatus status) throws IOException {
         String goingBack = node.name() + " would go back to " + status.previousVersion();
-        if (status.previousLacksPool() && !accepted.contains(RollbackLoss.POOL)) {
+        if (status.previousLacksPool() && !ignoresPool) {
             requireReadableVolumes(node, goingBack);
         }
         // The search reads all pods, so it is not repeated for each worker.
         boolean isSearchDue = node.isControl() || !hasSearchedObjects;
-        if (isSearchDue && status.previousLacksNewerApi() && !accepted.contains(RollbackLoss.NEWER_OBJECTS)) {
+        if (isSearchDue && status.previousLacksNewerApi()) {
             requireKnownObjects(goingBack);
             hasSearchedObjects = true;
         }
@@ -62,7 +61,6 @@ final class RollbackChecks {
         if (objects.size() > NAMED_OBJECTS) {
             message.append("  and ").append(objects.size() - NAMED_OBJECTS).append(" more\n");
         }
-        throw new IOException(
-                message + "Delete them, or remove these fields. With --ignore-objects the node goes back anyway.");
+        throw new IOException(message + "Delete them, or remove these fields.");
     }
 }

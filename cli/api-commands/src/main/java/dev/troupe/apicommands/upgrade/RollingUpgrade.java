@@ -48,13 +48,13 @@ public final class RollingUpgrade {
 
     /**
      * @param request what all nodes do; each gets it with the digest of its own package
-     * @param accepted what may stop working after a rollback
+     * @param ignoresPool lets a rollback go on although the older version cannot mount some volumes
      */
     public RollingUpgrade(
             UpgradeNodes cluster,
             List<PackageFile> files,
             UpgradeRequest request,
-            Set<RollbackLoss> accepted,
+            boolean ignoresPool,
             UpgradeProgress progress) {
         this.cluster = cluster;
         this.files = files;
@@ -64,7 +64,7 @@ public final class RollingUpgrade {
         Duration timeout = Duration.ofSeconds(request.timeoutSeconds());
         this.stepTimeout = Collections.min(List.of(TIMEOUT, timeout));
         this.longestRestart = timeout.multipliedBy(2).plus(TIMEOUT); // there and back
-        this.rollbackChecks = new RollbackChecks(cluster, accepted, progress, stepTimeout);
+        this.rollbackChecks = new RollbackChecks(cluster, ignoresPool, progress, stepTimeout);
     }
 
     /**

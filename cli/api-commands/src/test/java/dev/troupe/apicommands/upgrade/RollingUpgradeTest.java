@@ -35,7 +35,7 @@ class RollingUpgradeTest {
 
     private final Cluster cluster = new Cluster();
     private List<PackageFile> files = List.of(new PackageFile(Path.of("new.deb"), PackageFormat.DEB, DIGEST));
-    private Set<RollbackLoss> accepted = Set.of();
+    private boolean ignoresPool;
 
     private void run(boolean rollback, String... nodes) throws IOException {
         ManualClock clock = new ManualClock();
@@ -43,7 +43,7 @@ class RollingUpgradeTest {
                         cluster,
                         files,
                         new UpgradeRequest(DIGEST, rollback, false, 60),
-                        accepted,
+                        ignoresPool,
                         new UpgradeProgress(_ -> {}, clock, clock::advance))
                 .run(List.of(nodes));
     }
@@ -98,7 +98,7 @@ class RollingUpgradeTest {
         cluster.previousVersion = version;
         cluster.pooled = Map.of("c1", List.of("shop/data"));
         run(false);
-        accepted = insists ? Set.of(RollbackLoss.POOL) : Set.of();
+        ignoresPool = insists;
         run(true);
         assertThat(cluster.upgraded).isEmpty();
     }
@@ -109,7 +109,7 @@ class RollingUpgradeTest {
         cluster.previousVersion = version;
         cluster.newer = List.of("ClusterTrustBundle partners", "HorizontalPodAutoscaler shop/web (spec.minReplicas)");
         run(false);
-        accepted = Set.of(RollbackLoss.POOL);
+        ignoresPool = true;
 
         assertThatThrownBy(() -> run(true, node))
                 .hasMessageContainingAll(
@@ -119,14 +119,11 @@ class RollingUpgradeTest {
         assertThat(cluster.upgraded).hasSize(4);
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.4.0, false", "0.3.0, true"})
-    void goesBackWithNewerObjectsIfTheVersionKnowsThemOrTheUserInsists(String version, boolean insists)
-            throws IOException {
-        cluster.previousVersion = version;
+    @Test
+    void goesBackWithNewerObjectsIfTheVersionKnowsThem() throws IOException {
+        cluster.previousVersion = "0.4.0";
         cluster.newer = List.of("ClusterTrustBundle partners");
         run(false);
-        accepted = insists ? Set.of(RollbackLoss.NEWER_OBJECTS) : Set.of();
         run(true);
         assertThat(cluster.upgraded).isEmpty();
     }

@@ -22,11 +22,11 @@ public final class UnusedPorts {
     }
 
     /**
-     * Returns a free port from a wide range below the node ports. It is for servers of which many may start together, and which
+     * Returns a free port from a wider range, below those of Troupe's other servers. It is for servers of which many may start together, and which
      * need seconds until they listen.
      */
     public static int chooseAmongMany() throws IOException {
-        return chooseBetween(12_000, 29_999);
+        return chooseBetween(12_000, 19_999);
     }
 
     private static int chooseBetween(int first, int last) throws IOException {

@@ -12,7 +12,7 @@ class UnusedPortsTest {
     void avoidsNodePortsAndThoseThatTheKernelGivesAway() throws IOException {
         for (int i = 0; i < 200; i++) {
             assertThat(UnusedPorts.choose()).isBetween(61_000, 65_535);
-            assertThat(UnusedPorts.chooseAmongMany()).isBetween(1024, 29_999);
+            assertThat(UnusedPorts.chooseAmongMany()).isBetween(1024, 19_999);
         }
     }
 

@@ -14,7 +14,6 @@ final class AutoscalerStatus {
     private static final String ACTIVE = "ScalingActive";
     private static final String LIMITED = "ScalingLimited";
     private static final String SCALED_TO_ZERO = "ScaledToZero";
-    private static final String GENERATION = "observedGeneration";
 
     private final ObjectNode status;
     private final Instant now;
@@ -76,13 +75,7 @@ final class AutoscalerStatus {
     }
 
     private AutoscalerStatus condition(String type, boolean value, String reason, String message) {
-        ObjectNode condition =
-                Conditions.set(status, type, value, now).put("reason", reason).put("message", message);
-        if (status.has(GENERATION)) {
-            condition.set(GENERATION, status.get(GENERATION));
-        } else {
-            condition.remove(GENERATION);
-        }
+        Conditions.set(status, type, value, now).put("reason", reason).put("message", message);
         return this;
     }
 }
