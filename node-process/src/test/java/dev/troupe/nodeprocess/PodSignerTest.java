@@ -192,6 +192,12 @@ class PodSignerTest {
         cluster.clock.advance(Duration.ofSeconds(30));
         assertThat(names(cluster.certificate(request))).containsExactly(SPIFFE);
         assertThat(cluster.status(request).at("/conditions/0/message").asText()).contains("left out", "10.42.0.7");
+        assertThat(cluster.events.messages("AddressLeftOut"))
+                .singleElement()
+                .asString()
+                .contains("10.42.0.7");
+        assertThat(Json.text(cluster.status(request), "beginRefreshAt"))
+                .isEqualTo(Timestamps.format(cluster.clock.instant().plus(Duration.ofMinutes(8))));
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.troupe.testkit.StandInSigner;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -39,6 +40,7 @@ import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -352,6 +354,15 @@ class CertificateVolumesTest {
         assertThat(open()).isEmpty();
         pass(1);
         issue();
+    }
+
+    @Test
+    void aPodWithTooManyCertificatesMakesNoRequest() {
+        List<VolumeProjection> sources =
+                pod.getSpec().getVolumes().getFirst().getProjected().getSources();
+        sources.addAll(Collections.nCopies(32, sources.getLast()));
+        assertHeld("a pod may have at most 32 podCertificate sources");
+        assertThat(open()).isEmpty();
     }
 
     @Test

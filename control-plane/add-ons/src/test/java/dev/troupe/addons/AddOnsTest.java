@@ -182,6 +182,28 @@ class AddOnsTest extends AddOnsFixture {
         assertThat(control.cluster.committed("jobs.batch")).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 2"})
+    void aWorkloadStaysAtZeroOnlyIfItsAutoscalerAllowsThat(int minimum, int expected) throws IOException {
+        String file = """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}},
+                 template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}
+                ---
+                {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
+                 spec: {minReplicas: %d, maxReplicas: 9, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web},
+                  metrics: [{type: External, external: {metric: {name: jobs}, target: {type: Value, value: "1"}}}]}}
+                """.formatted(minimum);
+        write("n1/a.yaml", 0, file);
+        settle();
+        patch("/apis/apps/v1/namespaces/default/deployments/web", "{\"spec\": {\"replicas\": 0}}");
+        write("n1/a.yaml", 1, file + map("later", "x"));
+        settle();
+        assertThat(tree("deployments.apps", "default", "web")
+                        .at("/spec/replicas")
+                        .asInt(-1))
+                .isEqualTo(expected);
+    }
+
     @Test
     void whatControllersHaveFilledInOrScaledStays() throws IOException {
         write("n1/a.yaml", 0, """

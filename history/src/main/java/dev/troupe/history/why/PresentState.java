@@ -35,13 +35,18 @@ record PresentState(HistoryParts parts, UserInfo caller) {
                 .map(StoredObject::view)
                 .filter(event -> Json.text(event, "type").equals("Warning")
                         && refersTo(event.path("involvedObject"), object)
-                        && !inStatus.contains(Json.text(event, "reason")))
+                        && (!inStatus.contains(Json.text(event, "reason")) || isOfSigner(event)))
                 .map(event -> "Event " + Json.text(event, "reason") + ": "
                         + Json.text(event, "message").strip()
                         + (event.hasNonNull("lastTimestamp") ? " (" + Json.text(event, "lastTimestamp") + ')' : ""))
                 .distinct()
                 .limit(MAX_SHOWN)
                 .toList();
+    }
+
+    /** A signer's failure has the reason {@code Failed} too, but no status shows it. */
+    private static boolean isOfSigner(JsonNode event) {
+        return Json.text(event, "message").startsWith("PodCertificateRequest ");
     }
 
     /** Some writers omit the uid, and those that report on a Node put its name there. */

@@ -378,6 +378,9 @@ class UndoPlannerTest {
                 .isEmpty();
         assertThat(undoBeforeMigration("{size: 1}", "{size: 2}", "{size: 2048}").steps())
                 .isEmpty();
+        assertThat(undoBeforeMigration("{ports: [{a: 1, old: x}]}", "{ports: [{a: 1}]}", "{ports: [{a: 1}]}")
+                        .steps())
+                .isEmpty();
         assertThat(undoBeforeMigration("{size: 1, old: x}", "{size: 1}", "{size: 1}")
                         .steps())
                 .isEmpty();

@@ -17,6 +17,7 @@ import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
 import dev.troupe.protocol.object.UserInfo;
@@ -80,6 +81,9 @@ final class RevocationWriter {
         writer.revokeCertificates(known);
         for (ResourceKey key : known.deletedAfter(head)) {
             writer.delete(key);
+            if (key.equals(TroupeState.POD_CA)) {
+                writer.delete(OwnTrustBundles.PODS); // or pods would trust that CA for another day
+            }
         }
         for (var secret : known.secretsDeletedAfter(head).entrySet()) {
             writer.deleteIfToken(secret.getKey(), secret.getValue());
@@ -128,11 +132,15 @@ final class RevocationWriter {
                 last,
                 secret ? EntryCodec.ERASED : EntryCodec.VERSION,
                 new JournalEntry(ChangeType.DELETED, event(new DomainEvent.Deleted(), null, "delete"), object));
-        String revoked = key.equals(TroupeState.POD_CA) ? "the CA for pods" : "tokens";
-        report.add(key.path()
-                + (secret
-                        ? ". Its later deletion has revoked " + revoked
-                        : ". This rotation of the CA has ended since"));
+        report.add(key.path() + ". " + whyDeleted(key));
+    }
+
+    private static String whyDeleted(ResourceKey key) {
+        if (key.equals(TroupeState.POD_CA) || key.equals(OwnTrustBundles.PODS)) {
+            return "The CA for pods was revoked later";
+        }
+        boolean isSecret = key.resource().equals(Resources.SECRETS);
+        return isSecret ? "Its later deletion has revoked tokens" : "This rotation of the CA has ended since";
     }
 
     /** @param uids of the later deletions. Another uid is that of a predecessor, or of another cluster's Secret */

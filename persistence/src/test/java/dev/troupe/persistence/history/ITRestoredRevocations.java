@@ -14,6 +14,7 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.TroupeState;
 import dev.troupe.protocol.object.WriteRequest;
 import java.io.InputStream;
@@ -55,6 +56,9 @@ class ITRestoredRevocations {
                     List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP)) {
                 node.put(key, "content");
             }
+            node.append(Entries.creation(OwnTrustBundles.PODS, "ca"), 1)
+                    .toCompletableFuture()
+                    .join();
             node.put(LIST, ALICE);
             backUp(node, older);
             List.of(DELETED, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP)
@@ -71,12 +75,12 @@ class ITRestoredRevocations {
 
         assertThat(restore(own, older, new Restoration.Options(Map.of(), true, null))
                         .revoked())
-                .hasSize(5)
+                .hasSize(6)
                 .contains("the certificates of thief. They were revoked later, and stay revoked");
         assertKept(own);
 
         DatabaseAddress beforeTheList = TestDatabase.create();
-        restore(beforeTheList, newer, new Restoration.Options(Map.of(), false, new PointInTime.Revision(5)));
+        restore(beforeTheList, newer, new Restoration.Options(Map.of(), false, new PointInTime.Revision(6)));
         assertKept(beforeTheList);
 
         DatabaseAddress empty = TestDatabase.create();
@@ -88,7 +92,13 @@ class ITRestoredRevocations {
         try (TestNode node = new TestNode(TestSystem.local(database))) {
             assertThat(node.feed().find(LIST).orElseThrow().view().path("data"))
                     .isEqualTo(Json.object().put("k", ALICE).put("later", THIEF));
-            assertThat(List.of(DELETED, VALID, TroupeState.SIGNING_KEYS, TroupeState.POD_CA, CaRotationKeys.CONFIG_MAP))
+            assertThat(List.of(
+                            DELETED,
+                            VALID,
+                            TroupeState.SIGNING_KEYS,
+                            TroupeState.POD_CA,
+                            OwnTrustBundles.PODS,
+                            CaRotationKeys.CONFIG_MAP))
                     .filteredOn(key -> node.feed().find(key).isPresent())
                     .containsExactly(VALID);
             node.put(TroupeState.SIGNING_KEYS, "new keys");

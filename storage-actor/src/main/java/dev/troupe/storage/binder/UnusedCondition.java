@@ -75,7 +75,7 @@ final class UnusedCondition {
     /** Does nothing for other keys than those of bound claims. */
     CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         Observed observed = claims.get(key);
-        if (observed == null || !olderNodes.isEmpty()) {
+        if (observed == null) {
             return ReconcileResult.nothing();
         }
         boolean isUnused = !users.isUsed(key);
@@ -84,8 +84,12 @@ final class UnusedCondition {
             return ReconcileResult.nothing();
         }
         // Somebody may delete a claim that is called unused, so that is corrected at once.
+        boolean isUrgent = written.equals("True");
+        if (!isUrgent && !olderNodes.isEmpty()) {
+            return ReconcileResult.nothing();
+        }
         Duration rest = Duration.between(clock.instant(), observed.since().plus(SETTLING));
-        if (rest.isPositive() && !written.equals("True")) {
+        if (!isUrgent && rest.isPositive()) {
             return CompletableFuture.completedFuture(ReconcileResult.again(rest));
         }
         ObjectNode patch = Json.object();

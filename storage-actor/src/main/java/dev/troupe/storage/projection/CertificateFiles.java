@@ -21,6 +21,9 @@ import java.util.function.Function;
 
 /** The trust bundles, keys and certificates in the projected volumes of this node's pods. Thread-safe. */
 public final class CertificateFiles {
+    /** Each costs a key and a request in the node's name, and pods of other tenants wait for these. */
+    private static final int MAX_CERTIFICATES_OF_POD = 32;
+
     private final Controller.Context api;
     private final Map<Key, PodCertificate> certificates = new ConcurrentHashMap<>();
 
@@ -37,6 +40,10 @@ public final class CertificateFiles {
      * @throws VolumeFailure if a source has no content yet
      */
     public Map<String, String> of(Pod pod, Volume volume, Function<String, Optional<String>> written) {
+        if (CertificateSources.hasCertificate(volume) && certificatesOf(pod) > MAX_CERTIFICATES_OF_POD) {
+            throw VolumePlan.failure(
+                    volume.getName(), "a pod may have at most " + MAX_CERTIFICATES_OF_POD + " podCertificate sources");
+        }
         Map<String, String> files = new HashMap<>();
         List<VolumeProjection> sources = CertificateSources.of(volume);
         String trouble = "";
@@ -62,6 +69,13 @@ public final class CertificateFiles {
             throw VolumePlan.failure(volume.getName(), trouble);
         }
         return files;
+    }
+
+    private static long certificatesOf(Pod pod) {
+        return pod.getSpec().getVolumes().stream()
+                .flatMap(volume -> CertificateSources.of(volume).stream())
+                .filter(source -> source.getPodCertificate() != null)
+                .count();
     }
 
     /** A bundle that has vanished keeps its file, and does not stop the renewal of a certificate in the same volume. */

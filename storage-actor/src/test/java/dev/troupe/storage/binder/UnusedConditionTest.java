@@ -106,6 +106,15 @@ class UnusedConditionTest {
     }
 
     @Test
+    void aPodEndsItAlsoBesideAnOlderNode() {
+        assertThat(after(30)).startsWith("True");
+        ResourceKey node = cluster.create(Builders.node("old")).key();
+        cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
+        pod();
+        assertThat(after(0)).startsWith("False");
+    }
+
+    @Test
     void aPodWithoutANodeDoesNotKeepADeletedClaim() {
         pod();
         after(0);

@@ -63,7 +63,16 @@ final class MoveSelection {
         if (object.is("CustomResourceDefinition")) {
             return "kinds of " + object.tree().at("/spec/group").asText();
         }
+        if (object.is("ClusterTrustBundle")) {
+            return bundleKey(object.name(), object.tree().at("/spec/signerName").asText());
+        }
         return object.isCustom() && object.namespace().isEmpty() ? "objects of " + object.group() : object.id();
+    }
+
+    /** The bundles of a signer move together. Their names begin with the signer's, in which a colon stands for the slash. */
+    private static String bundleKey(String name, String signer) {
+        String ofName = name.contains(":") ? name.substring(0, name.lastIndexOf(':')) : name;
+        return "bundles of " + (signer.isEmpty() ? ofName : signer.replace('/', ':'));
     }
 
     private static Stream<String> needs(FoundObject object, List<FoundObject> all, Set<String> present) {
@@ -71,6 +80,8 @@ final class MoveSelection {
         List<String> needs = new ArrayList<>(List.of("kinds of " + object.group(), "Namespace /" + object.namespace()));
         needs.add(object.roleId());
         tree.findValuesAsText("priorityClassName").forEach(name -> needs.add("PriorityClass /" + name));
+        tree.findValues("clusterTrustBundle")
+                .forEach(source -> needs.add(bundleKey(Json.text(source, "name"), Json.text(source, "signerName"))));
         // Helm does not mark the definitions from a chart's directory crds, but the role of their operator names them.
         groupsOfRole(object).forEach(group -> needs.add("kinds of " + group));
         // Only this binding gives access to cluster-wide objects. Tenants write Roles and RoleBindings.

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The plan to move namespaces from one cluster to another. It changes neither. */
 public record NamespaceMove(Credentials from, Credentials to, List<String> namespaces) {
-    private static final String SOURCE_KINDS = "(?!(Event|Lease|ControllerRevision|IPAddress|CSIStorageCapacity)$).*";
+    private static final String SOURCE_KINDS =
+            "(?!(Event|Lease|ControllerRevision|IPAddress|CSIStorageCapacity|PodCertificateRequest)$).*";
     private static final String TARGET_KINDS =
-            "Node|Namespace|ClusterRole(Binding)?|CustomResourceDefinition|MutatingWebhookConfiguration|IPAddressPool|.*Class";
+            "Node|Namespace|ClusterRole(Binding)?|ClusterTrustBundle|CustomResourceDefinition|MutatingWebhookConfiguration|IPAddressPool|.*Class";
 
     /** Returns a report in the format of other plans, and writes the manifests if there is a directory for them. */
     public ObjectNode plan(@Nullable Path directory, boolean withSecrets) throws IOException, InterruptedException {

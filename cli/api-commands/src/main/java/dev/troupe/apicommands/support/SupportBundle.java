@@ -38,6 +38,7 @@ public final class SupportBundle {
             "apis/apps/v1", "deployments replicasets statefulsets daemonsets",
             "apis/autoscaling/v2", "horizontalpodautoscalers",
             "apis/batch/v1", "jobs cronjobs",
+            "apis/certificates.k8s.io/v1", "clustertrustbundles podcertificaterequests",
             "apis/discovery.k8s.io/v1", "endpointslices",
             "apis/networking.k8s.io/v1", "ingresses networkpolicies",
             "apis/policy/v1", "poddisruptionbudgets",

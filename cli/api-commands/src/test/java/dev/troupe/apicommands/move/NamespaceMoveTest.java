@@ -113,6 +113,29 @@ class NamespaceMoveTest {
     }
 
     @Test
+    void takesAlongTheTrustBundlesThatPodsMount() throws Exception {
+        addToOld("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: client, namespace: shop}
+                spec:
+                  volumes:
+                  - projected: {sources: [{clusterTrustBundle: {name: partners}}, {clusterTrustBundle: {signerName: example.com/a}}]}
+                """);
+        for (String bundle : List.of(
+                "{name: partners}",
+                "{name: strangers}",
+                "{name: 'example.com:a:one'}, spec: {signerName: example.com/a}")) {
+            addToOld("{apiVersion: certificates.k8s.io/v1, kind: ClusterTrustBundle, metadata: " + bundle + "}");
+        }
+        plan("shop", true);
+        assertThat(read(directory.resolve("out")))
+                .filteredOn(each -> Json.text(each, "kind").equals("ClusterTrustBundle"))
+                .extracting(each -> ObjectMetaView.of(each).name())
+                .containsExactlyInAnyOrder("partners", "example.com:a:one");
+    }
+
+    @Test
     void givesOutsidersNoRights() throws Exception {
         addToOld("""
                 apiVersion: rbac.authorization.k8s.io/v1

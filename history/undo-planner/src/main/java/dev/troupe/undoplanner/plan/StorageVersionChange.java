@@ -22,7 +22,13 @@ final class StorageVersionChange {
         return contains(after, before, JsonEquality::same)
                 && states.subList(0, converted).stream()
                         .allMatch(earlier -> contains(
-                                after, earlier.deepCopy().without("metadata"), (value, _) -> !value.isMissingNode()));
+                                after, earlier.deepCopy().without("metadata"), StorageVersionChange::hasPlaceFor));
+    }
+
+    /** The elements of an earlier list may have fields that the present ones lack. */
+    private static boolean hasPlaceFor(JsonNode value, JsonNode earlier) {
+        boolean hasNestedFields = earlier.isArray() && earlier.valueStream().anyMatch(JsonNode::isContainerNode);
+        return hasNestedFields ? JsonEquality.same(value, earlier) : !value.isMissingNode();
     }
 
     private static boolean contains(JsonNode whole, JsonNode part, BiPredicate<JsonNode, JsonNode> valuesFit) {

@@ -126,7 +126,19 @@ final class PodCertificateReconciler implements ObjectReconciler {
         if (ca == null) {
             return ReconcileResult.nothing();
         }
+        if (!addresses.shared().isEmpty()) {
+            warnOfSharedAddresses(request, addresses.shared());
+        }
         return write(request, signer.issue(ca, request.view(), pod, addresses, now));
+    }
+
+    private void warnOfSharedAddresses(StoredObject request, List<String> shared) {
+        String message = "The certificate lacks " + String.join(", ", shared)
+                + ", because the status of another pod has that address too";
+        context.feed()
+                .find(podOf(request))
+                .ifPresent(pod -> context.events()
+                        .record(pod, "", "Warning", "AddressLeftOut", message, TrustBundlePublisher.POD_SIGNER_ROLE));
     }
 
     /** Returns the CA if its certificates can be verified now. Otherwise it records the cause, and returns null. */

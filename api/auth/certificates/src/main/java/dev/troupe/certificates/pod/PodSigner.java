@@ -47,6 +47,9 @@ public record PodSigner(String clusterDomain, ControlNodeCipher cipher) {
     /** For clocks that differ. Validation accepts less than five minutes. */
     private static final Duration BACKDATING = Duration.ofMinutes(2);
 
+    /** The earliest renewal that validation accepts. */
+    private static final Duration EARLY_REFRESH = Duration.ofMinutes(10);
+
     private static final int MAX_COMMON_NAME_LENGTH = 64;
 
     /**
@@ -97,10 +100,12 @@ public record PodSigner(String clusterDomain, ControlNodeCipher cipher) {
         leftOut.addAll(addresses.shared());
         String message =
                 leftOut.isEmpty() ? "" : "left out what may not be the pod's own: " + String.join(", ", leftOut);
+        // The other pod may give up a shared address soon.
+        Duration untilRefresh = addresses.shared().isEmpty() ? Duration.ofSeconds(seconds / 2) : EARLY_REFRESH;
         return answer("Issued", "Issued", message, now)
                 .put("certificateChain", Pem.certificate(certificate))
                 .put("notBefore", Timestamps.format(notBefore))
-                .put("beginRefreshAt", Timestamps.format(notBefore.plusSeconds(seconds / 2)))
+                .put("beginRefreshAt", Timestamps.format(notBefore.plus(untilRefresh)))
                 .put("notAfter", Timestamps.format(notAfter));
     }
 
