@@ -4,12 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
-import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.undoplanner.plan.Action;
 import dev.troupe.undoplanner.plan.DeclaredDifferences;
@@ -21,12 +17,11 @@ import dev.troupe.undoplanner.plan.UndoPlan;
 import dev.troupe.undoplanner.plan.UndoPlanner;
 import dev.troupe.undoplanner.plan.UndoSelection;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class UndoPlannerTest {
+class UndoPlannerTest extends UndoRows {
     private static final String AUTOSCALER =
             UserInfo.controller("horizontal-pod-autoscaler").user();
     private static final String COLLECTOR =
@@ -38,37 +33,12 @@ class UndoPlannerTest {
     private static final String LEAVING =
             "metadata: {ownerReferences: [{kind: Pod, name: db-1, uid: pod, controller: true}]}, spec: {volumeName: v}";
 
-    private final List<JsonNode> lines = new ArrayList<>();
-
-    /** @param user empty for the state at the beginning */
-    private void row(String user, String type, String path, String yaml) throws IOException {
-        ResourceKey key = ResourceKey.parse(path);
-        ObjectNode object = (ObjectNode) new YAMLMapper().readTree('{' + yaml + '}');
-        Json.child(object, "metadata").put("name", key.name()).putIfAbsent("uid", TextNode.valueOf(key.name()));
-        lines.add(Json.object()
-                .put("revision", lines.size() + 1)
-                .put("user", user)
-                .put("type", type)
-                .put("resource", key.resource())
-                .put("namespace", key.namespace())
-                .put("name", key.name())
-                .set("object", object));
-    }
-
     /** Versions of one Deployment: its first spec, and then a user and a spec for each change. */
     private void deployment(String first, String... changes) throws IOException {
         row("", "", "deployments.apps/n/web", "spec: {" + first + '}');
         for (int index = 0; index < changes.length; index += 2) {
             row(changes[index], "UPDATED", "deployments.apps/n/web", "spec: {" + changes[index + 1] + '}');
         }
-    }
-
-    private UndoPlan undo(String user) {
-        return UndoPlanner.plan(Timeline.of(lines), new UndoSelection(0, Long.MAX_VALUE, user, null), List.of());
-    }
-
-    private static String spec(UndoPlan plan) {
-        return plan.steps().getFirst().wanted().path("spec").toString().replace("\"", "");
     }
 
     private static String set(int replicas) {
@@ -356,53 +326,5 @@ class UndoPlannerTest {
                 .map(RegainedAccess::named)
                 .flatExtracting(Step::warnings)
                 .containsExactly("gives access back: revoked certificates of thief are valid again");
-    }
-
-    private UndoPlan undoBeforeMigration(String first, String changed, String migrated) throws IOException {
-        String widget = "widgets.example.com/n/a";
-        String migrator =
-                UserInfo.controller("storage-version-migrator-controller").user();
-        lines.clear();
-        row("", "", widget, "apiVersion: example.com/v1, spec: " + first);
-        row("alice", "UPDATED", widget, "apiVersion: example.com/v1, spec: " + changed);
-        row(migrator, "UPDATED", widget, "apiVersion: example.com/v2, spec: " + migrated);
-        return undo("alice");
-    }
-
-    @Test
-    void reachesBackOverAMigrationOnlyIfItHasKeptTheFields() throws IOException {
-        UndoPlan plan = undoBeforeMigration("{size: 1}", "{size: 2}", "{size: 2, mode: fast}");
-        assertThat(spec(plan)).isEqualTo("{size:1,mode:fast}");
-        assertThat(plan.steps().getFirst().wanted().path("apiVersion").asText()).isEqualTo("example.com/v2");
-        assertThat(undoBeforeMigration("{size: 1}", "{size: 2}", "{count: 2}").steps())
-                .isEmpty();
-        assertThat(undoBeforeMigration("{size: 1}", "{size: 2}", "{size: 2048}").steps())
-                .isEmpty();
-        assertThat(undoBeforeMigration("{ports: [{a: 1, old: x}]}", "{ports: [{a: 1}]}", "{ports: [{a: 1}]}")
-                        .steps())
-                .isEmpty();
-        assertThat(undoBeforeMigration("{size: 1, old: x}", "{size: 1}", "{size: 1}")
-                        .steps())
-                .isEmpty();
-    }
-
-    @Test
-    void aTaintRuleComesBackWithoutItsTime() throws IOException {
-        String rule = "spec: {taint: {effect: NoExecute, timeAdded: '2026-01-01T00:00:00Z'}}";
-        row("", "", "devicetaintrules.resource.k8s.io//a", rule);
-        row("alice", "DELETED", "devicetaintrules.resource.k8s.io//a", rule);
-        assertThat(spec(undo("alice"))).isEqualTo("{taint:{effect:NoExecute}}");
-    }
-
-    @Test
-    void bringsBackTheTrustBundlesOfUsersButNoRequestsOfNodes() throws IOException {
-        String own = ResourceKey.clusterScoped(Resources.CLUSTER_TRUST_BUNDLES, "example.com:one:a")
-                .path();
-        String request = "podcertificaterequests.certificates.k8s.io/n/a";
-        for (String path : List.of(own, OwnTrustBundles.PODS.path(), request)) {
-            row("", "", path, "spec: {}");
-            row("ann", "DELETED", path, "spec: {}");
-        }
-        assertThat(undo("ann").steps()).extracting(step -> step.key().name()).containsExactly("example.com:one:a");
     }
 }
