@@ -10,7 +10,7 @@ updatesNeedVersion: true
 code:
   validation: dev.troupe.api.validation.access.TrustBundleValidation
   printer: dev.troupe.apiserver.table.AccessPrinters#trustBundle
-  strategy: dev.troupe.resource.rbac.TrustBundleStrategy
+  strategy: dev.troupe.admission.certificate.TrustBundleStrategy
 types:
 - name: io.k8s.api.certificates.v1.ClusterTrustBundle
   description: CA certificates that pods can mount. Every service account may read them.

@@ -385,6 +385,13 @@ class CertificateVolumesTest {
     }
 
     @Test
+    void passesOnACaWithoutAName() {
+        putBundle(StandInSigner.NAMELESS_CA);
+        startPod();
+        assertThat(read("ca.pem")).isEqualTo(StandInSigner.NAMELESS_CA);
+    }
+
+    @Test
     void aBundleHasEachCertificateOnceAndNothingElse() {
         String other = new StandInSigner().authority();
         putBundle("a comment\n" + other.replace("\n", "\r\n") + signer.authority() + other);

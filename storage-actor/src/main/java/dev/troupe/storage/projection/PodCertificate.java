@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.api.validation.access.PemBlock;
-import dev.troupe.pki.Pem;
+import dev.troupe.pki.ForeignCertificate;
+import dev.troupe.pki.PemBlock;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.CertificateSources;
@@ -13,7 +13,6 @@ import dev.troupe.protocol.time.BackOff;
 import dev.troupe.protocol.volume.VolumeManager.VolumeFailure;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCertificateProjection;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,14 +183,16 @@ final class PodCertificate {
 
     private void accept(PendingCertificate asked, JsonNode request, Instant now) {
         pending = null;
-        List<X509Certificate> chain = PemBlock.certificates(Json.text(request.path("status"), "certificateChain"));
+        List<ForeignCertificate> chain = PemBlock.certificates(Json.text(request.path("status"), "certificateChain"));
         if (!asked.keys().isCertifiedBy(chain.getFirst())) {
             trouble = "PodCertificateRequest " + name(asked) + " has a certificate for another key";
             warn.accept("Failed", trouble);
             return;
         }
         terms = asked.terms(request, clockAheadSeconds, now);
-        files = layOut(asked.keys().privateKey(), Pem.certificates(chain));
+        files = layOut(
+                asked.keys().privateKey(),
+                chain.stream().map(ForeignCertificate::pem).collect(Collectors.joining()));
         attempts = 0;
         nextAttempt = now;
         warned.clear();

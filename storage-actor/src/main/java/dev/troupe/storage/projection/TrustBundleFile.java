@@ -4,8 +4,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
-import dev.troupe.api.validation.access.PemBlock;
-import dev.troupe.pki.Pem;
+import dev.troupe.pki.ForeignCertificate;
+import dev.troupe.pki.PemBlock;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
@@ -30,7 +30,7 @@ final class TrustBundleFile {
         }
         return bundles.stream()
                 .flatMap(bundle -> PemBlock.certificates(spec(bundle, "trustBundle")).stream())
-                .map(Pem::certificate)
+                .map(ForeignCertificate::pem)
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining());

@@ -31,6 +31,18 @@ public final class StandInSigner {
     /** The user annotation whose value is the path of the certificate's URI. */
     public static final String PATH = "example.com/path";
 
+    /** A CA without a name, as the signer of Kubernetes' conformance tests has. The JDK cannot read it. */
+    public static final String NAMELESS_CA = """
+            -----BEGIN CERTIFICATE-----
+            MIHzMIGmoAMCAQICFBXzjpZ7wBs0Htcedia2PqiFpot+MAUGAytlcDAAMB4XDTI3
+            MDEwNDE3MDQyNFoXDTM3MDEwMTE3MDQyNFowADAqMAUGAytlcAMhAID0TmdMbHfy
+            1EJlSEJe7sFIh9kRinHpDirdVkpB8hlfozIwMDAPBgNVHRMBAf8EBTADAQH/MB0G
+            A1UdDgQWBBQEy5W0fostogci4JZEMwxC7KMgZjAFBgMrZXADQQAQd1I9EpqAzuPo
+            lbb1keK4eA7Mu1wd9Rs3T/7w16EERt1gLwgte0RXUMCuw6gigIHmmC13B3fI5IR8
+            Gal1aPoE
+            -----END CERTIFICATE-----
+            """;
+
     private final Identity authority =
             CertificateAuthority.create("signer of tests", Instant.now()).self();
     private final AtomicLong serial = new AtomicLong();

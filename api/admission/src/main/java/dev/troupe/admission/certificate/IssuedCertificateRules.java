@@ -4,19 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import dev.troupe.api.Timestamps;
-import dev.troupe.api.validation.access.PemBlock;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.common.Sizes;
+import dev.troupe.pki.ForeignCertificate;
+import dev.troupe.pki.PemBlock;
 import dev.troupe.pki.StubRequest;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the status of an issued PodCertificateRequest has a certificate for its key, and that certificate's times. */
@@ -25,7 +21,6 @@ final class IssuedCertificateRules {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
     private static final Duration MIN_LIFETIME = Duration.ofHours(1);
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
-    private static final Integer DNS_NAME = 2;
     private static final Path CHAIN = Path.STATUS.child("certificateChain");
     private static final String OMITTED = "<value omitted>";
 
@@ -38,7 +33,7 @@ final class IssuedCertificateRules {
 
     static List<FieldError> check(JsonNode request, Instant now) {
         IssuedCertificateRules rules = new IssuedCertificateRules(request);
-        X509Certificate leaf = rules.leaf();
+        ForeignCertificate leaf = rules.leaf();
         if (leaf != null) {
             rules.checkKey(leaf);
             rules.checkNames(leaf);
@@ -48,7 +43,7 @@ final class IssuedCertificateRules {
     }
 
     /** Returns the first certificate of the chain, or null if the chain has an error. */
-    private @Nullable X509Certificate leaf() {
+    private @Nullable ForeignCertificate leaf() {
         String chain = Json.text(request.path("status"), "certificateChain");
         if (Sizes.utf8(chain) > MAX_CHAIN_BYTES) {
             errors.tooLong(CHAIN, MAX_CHAIN_BYTES);
@@ -68,33 +63,23 @@ final class IssuedCertificateRules {
         return errors.size() == 0 ? blocks.getFirst().certificate() : null;
     }
 
-    private void checkKey(X509Certificate leaf) {
-        if (!Arrays.equals(
-                leaf.getPublicKey().getEncoded(), StubRequest.of(request).key().getEncoded())) {
+    private void checkKey(ForeignCertificate leaf) {
+        if (!leaf.isFor(StubRequest.of(request).key())) {
             refuse("leaf certificate was not issued to the requested public key");
         }
     }
 
-    private void checkNames(X509Certificate leaf) {
-        Collection<List<?>> names;
-        try {
-            names = Objects.requireNonNullElse(leaf.getSubjectAlternativeNames(), List.of());
-        } catch (CertificateParsingException unreadable) {
-            refuse("leaf certificate does not parse as valid X.509");
-            return;
-        }
-        for (List<?> name : names) {
-            if (name.get(0).equals(DNS_NAME) && name.get(1) instanceof String host) {
-                if (host.contains("..")) {
-                    errors.invalid(CHAIN, host, "leaf certificate's DNSName should not contain '..'");
-                } else if (host.startsWith(".") || host.endsWith(".")) {
-                    errors.invalid(CHAIN, host, "leaf certificate's DNSName should not start or end with '.'");
-                }
+    private void checkNames(ForeignCertificate leaf) {
+        for (String host : leaf.dnsNames()) {
+            if (host.contains("..")) {
+                errors.invalid(CHAIN, host, "leaf certificate's DNSName should not contain '..'");
+            } else if (host.startsWith(".") || host.endsWith(".")) {
+                errors.invalid(CHAIN, host, "leaf certificate's DNSName should not start or end with '.'");
             }
         }
     }
 
-    private void checkTimes(X509Certificate leaf, Instant now) {
+    private void checkTimes(ForeignCertificate leaf, Instant now) {
         Instant notBefore = time("notBefore", "must be present and consistent with the issued certificate");
         Instant notAfter = time("notAfter", "must be present and consistent with the issued certificate");
         Instant refresh = time("beginRefreshAt", "must be present and in the range [notbefore+10min, notafter-10min]");
@@ -103,11 +88,11 @@ final class IssuedCertificateRules {
         }
         Duration lifetime = Duration.between(notBefore, notAfter);
         long maxSeconds = request.path("spec").path("maxExpirationSeconds").asLong();
-        if (!notBefore.equals(leaf.getNotBefore().toInstant())) {
+        if (!notBefore.equals(leaf.notBefore())) {
             refuseTime("notBefore", "must be set to the NotBefore time encoded in the leaf certificate");
         } else if (Duration.between(notBefore, now).abs().compareTo(MAX_CLOCK_SKEW) >= 0) {
             refuseTime("notBefore", "must be set to within 5 minutes of kube-apiserver's current time");
-        } else if (!notAfter.equals(leaf.getNotAfter().toInstant())) {
+        } else if (!notAfter.equals(leaf.notAfter())) {
             refuseTime("notAfter", "must be set to the NotAfter time encoded in the leaf certificate");
         } else if (lifetime.compareTo(MIN_LIFETIME) < 0) {
             refuse("leaf certificate lifetime must be >= 1 hour");

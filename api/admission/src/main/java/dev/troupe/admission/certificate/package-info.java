@@ -1,4 +1,4 @@
-/** Checks the keys and the certificates in PodCertificateRequests, and who may answer these. */
+/** Checks the keys and the certificates in PodCertificateRequests and ClusterTrustBundles, and who may write these. */
 @NullMarked
 package dev.troupe.admission.certificate;
 

@@ -21,6 +21,7 @@ import dev.troupe.protocol.pod.MirrorPods;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.PodBuilder;
+import dev.troupe.testkit.StandInSigner;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -109,7 +110,7 @@ final class PodCertificateApiTest {
         Instant end = start.plus(Duration.ofMinutes(lifeMinutes));
         X509Certificate leaf = server.pki.authority().pod(key, "a", "spiffe://a/b", List.of(), start, end);
         return answer("Issued")
-                .put("certificateChain", Pem.certificate(leaf))
+                .put("certificateChain", Pem.certificate(leaf) + StandInSigner.NAMELESS_CA)
                 .put("notBefore", Timestamps.format(start))
                 .put("beginRefreshAt", Timestamps.format(start.plus(Duration.ofMinutes(15))))
                 .put("notAfter", Timestamps.format(end));

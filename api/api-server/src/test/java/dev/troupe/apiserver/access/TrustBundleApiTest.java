@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.admission.certificate.TrustBundleStrategy;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WorkerFixture;
 import dev.troupe.pki.CertificateAuthority;
-import dev.troupe.resource.rbac.TrustBundleStrategy;
+import dev.troupe.testkit.StandInSigner;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -66,7 +67,7 @@ final class TrustBundleApiTest {
     @Test
     void listsBySigner() throws Exception {
         accepted(create(NAME, SIGNER, "text may stand\n" + CA + "around blocks"));
-        accepted(create("plain", "", CA));
+        accepted(create("plain", "", StandInSigner.NAMELESS_CA));
         assertThat(bundles.rows("spec.signerName=" + SIGNER)).containsExactly(List.of(NAME, SIGNER));
         assertThat(bundles.rows("spec.signerName=")).containsExactly(List.of("plain", "<none>"));
     }

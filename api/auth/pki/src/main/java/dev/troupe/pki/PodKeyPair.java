@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.cert.X509Certificate;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
-import java.util.Arrays;
 import java.util.Base64;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -70,8 +68,7 @@ public final class PodKeyPair {
     }
 
     /** Returns whether a certificate is for these keys. */
-    public boolean isCertifiedBy(X509Certificate certificate) {
-        return Arrays.equals(
-                certificate.getPublicKey().getEncoded(), keys.getPublic().getEncoded());
+    public boolean isCertifiedBy(ForeignCertificate certificate) {
+        return certificate.isFor(keys.getPublic());
     }
 }

@@ -5,11 +5,13 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.validation.access.PemBlock;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
+import dev.troupe.pki.ForeignCertificate;
+import dev.troupe.pki.Pem;
+import dev.troupe.pki.PemBlock;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -23,13 +25,13 @@ import dev.troupe.protocol.object.TroupeState;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,10 +151,22 @@ public final class TrustBundlePublisher implements Reconciler<ResourceKey> {
 
     /** Without the Secret, only the bundle still knows the CAs of the certificates that pods have. */
     private List<X509Certificate> publishedPodCas() {
-        return context.feed().find(OwnTrustBundles.PODS).stream()
-                .flatMap(bundle -> PemBlock.parse(certificatesOf(bundle)).stream())
-                .flatMap(block -> Stream.ofNullable(block.certificate()))
-                .toList();
+        String bundle = context.feed()
+                .find(OwnTrustBundles.PODS)
+                .map(TrustBundlePublisher::certificatesOf)
+                .orElse("");
+        List<X509Certificate> authorities = new ArrayList<>();
+        for (ForeignCertificate published : PemBlock.certificates(bundle)) {
+            try {
+                authorities.add(Pem.parseCertificate(published.pem()));
+            } catch (IllegalArgumentException foreign) {
+                LOG.warn(
+                        "dropping a certificate that somebody has added to {}: {}",
+                        OwnTrustBundles.PODS,
+                        Failures.text(foreign));
+            }
+        }
+        return authorities;
     }
 
     static String certificatesOf(StoredObject bundle) {

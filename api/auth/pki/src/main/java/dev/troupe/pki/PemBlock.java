@@ -1,11 +1,6 @@
-package dev.troupe.api.validation.access;
+package dev.troupe.pki;
 
-import java.io.ByteArrayInputStream;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +39,7 @@ public record PemBlock(String type, List<String> lines) {
     }
 
     /** Returns the certificates of a text that validation has accepted. Other parsers could also find some in its comments. */
-    public static List<X509Certificate> certificates(String text) {
+    public static List<ForeignCertificate> certificates(String text) {
         return parse(text).stream()
                 .map(PemBlock::certificate)
                 .filter(Objects::nonNull)
@@ -55,18 +50,15 @@ public record PemBlock(String type, List<String> lines) {
         return type.equals("CERTIFICATE");
     }
 
-    boolean hasHeaders() {
+    public boolean hasHeaders() {
         return !lines.isEmpty() && lines.getFirst().contains(":");
     }
 
     /** Returns its content as a certificate, or null if the content is anything else or more. */
-    public @Nullable X509Certificate certificate() {
+    public @Nullable ForeignCertificate certificate() {
         try {
-            byte[] content = Base64.getDecoder().decode(String.join("", lines));
-            X509Certificate certificate = (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(content));
-            return Arrays.equals(certificate.getEncoded(), content) ? certificate : null;
-        } catch (CertificateException | IllegalArgumentException unreadable) {
+            return ForeignCertificate.parse(Base64.getDecoder().decode(String.join("", lines)));
+        } catch (IllegalArgumentException unreadable) {
             return null;
         }
     }
