@@ -197,8 +197,10 @@ final class AddOnApi {
         JsonNode replicas = present.at("/spec/replicas");
         JsonNode inFile = object.at("/spec/replicas");
         ObjectMetaView metadata = ObjectMetaView.of(present);
-        // Autoscalers leave a workload alone that the file stops.
-        if (inFile.asLong() == 0
+        // Autoscalers leave a workload alone that somebody else has stopped.
+        boolean wasStopped = replicas.asLong() == 0 && !metadata.managers().contains(ObjectMetaView.AUTOSCALER_MANAGER);
+        if (wasStopped
+                || inFile.asLong() == 0
                 || inFile.asLong() == replicas.asLong()
                 || metadata.namespace().isEmpty()) {
             return;
@@ -206,11 +208,8 @@ final class AddOnApi {
         String autoscalers = "/apis/autoscaling/v2/namespaces/" + metadata.namespace() + "/horizontalpodautoscalers";
         for (JsonNode autoscaler : find(autoscalers).orElseGet(Json::object).path("items")) {
             JsonNode target = autoscaler.at("/spec/scaleTargetRef");
-            boolean isTarget = Json.text(target, "kind").equals(Json.text(object, "kind"))
-                    && Json.text(target, "name").equals(metadata.name());
-            boolean mayHaveScaled =
-                    replicas.asLong() > 0 || autoscaler.at("/spec/minReplicas").asLong(1) == 0;
-            if (isTarget && mayHaveScaled) {
+            if (Json.text(target, "kind").equals(Json.text(object, "kind"))
+                    && Json.text(target, "name").equals(metadata.name())) {
                 Json.child(object, "spec").set("replicas", replicas);
             }
         }

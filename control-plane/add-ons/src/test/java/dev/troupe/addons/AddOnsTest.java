@@ -153,8 +153,12 @@ class AddOnsTest extends AddOnsFixture {
 
     /** As a controller does, which becomes the manager of the fields. */
     private void patch(String path, String patch) throws IOException {
+        patchAs("operator", path, patch);
+    }
+
+    private void patchAs(String manager, String path, String patch) throws IOException {
         try (RestClient api = clients().get()) {
-            api.patch(path + "?fieldManager=operator")
+            api.patch(path + "?fieldManager=" + manager)
                     .body(RestRequest.MERGE_PATCH, patch)
                     .send()
                     .orThrow(path);
@@ -183,25 +187,46 @@ class AddOnsTest extends AddOnsFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0", "1, 2"})
-    void aWorkloadStaysAtZeroOnlyIfItsAutoscalerAllowsThat(int minimum, int expected) throws IOException {
-        String file = """
-                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: {a: b}},
+    @CsvSource({"0, horizontal-pod-autoscaler, 0", "0, operator, 2", "1, operator, 2"})
+    void aWorkloadStaysAtZeroOnlyIfItsAutoscalerHasSetThat(int minimum, String manager, int expected)
+            throws IOException {
+        write("n1/a.yaml", 0, scaledWorkload(2, minimum));
+        settle();
+        patchAs(manager, "/apis/apps/v1/namespaces/default/deployments/web", "{\"spec\": {\"replicas\": 0}}");
+        write("n1/a.yaml", 1, scaledWorkload(2, minimum) + map("later", "x"));
+        settle();
+        assertThat(replicas()).isEqualTo(expected);
+    }
+
+    @Test
+    void aFileStartsTheWorkloadThatItHasStopped() throws IOException {
+        write("n1/a.yaml", 0, scaledWorkload(2, 0));
+        settle();
+        patchAs(
+                "horizontal-pod-autoscaler",
+                "/apis/apps/v1/namespaces/default/deployments/web",
+                "{\"spec\": {\"replicas\": 5}}");
+        write("n1/a.yaml", 1, scaledWorkload(0, 0));
+        settle();
+        assertThat(replicas()).isZero();
+        write("n1/a.yaml", 2, scaledWorkload(2, 0));
+        settle();
+        assertThat(replicas()).isEqualTo(2);
+    }
+
+    private static String scaledWorkload(int replicas, int minimum) {
+        return """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: %d, selector: {matchLabels: {a: b}},
                  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}
                 ---
                 {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
                  spec: {minReplicas: %d, maxReplicas: 9, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web},
                   metrics: [{type: External, external: {metric: {name: jobs}, target: {type: Value, value: "1"}}}]}}
-                """.formatted(minimum);
-        write("n1/a.yaml", 0, file);
-        settle();
-        patch("/apis/apps/v1/namespaces/default/deployments/web", "{\"spec\": {\"replicas\": 0}}");
-        write("n1/a.yaml", 1, file + map("later", "x"));
-        settle();
-        assertThat(tree("deployments.apps", "default", "web")
-                        .at("/spec/replicas")
-                        .asInt(-1))
-                .isEqualTo(expected);
+                """.formatted(replicas, minimum);
+    }
+
+    private int replicas() {
+        return tree("deployments.apps", "default", "web").at("/spec/replicas").asInt(-1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.api.select.LabelSelector;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.ObjectReconciler;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
@@ -25,7 +26,6 @@ import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.workload.autoscaling.plan.AdapterQueries;
 import dev.troupe.workload.autoscaling.plan.AutoscalerPlan;
 import dev.troupe.workload.autoscaling.plan.AutoscalerSpec;
-import dev.troupe.workload.autoscaling.plan.LastScaler;
 import dev.troupe.workload.autoscaling.plan.ScaledPod;
 import dev.troupe.workload.autoscaling.plan.ScaledWorkload;
 import dev.troupe.workload.autoscaling.plan.ScalingHistory;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the usage of a workload's pods with the metrics of one autoscaler at regular intervals, and scales. */
 final class AutoscalerReconciler implements ObjectReconciler {
-    private static final String COMPONENT = LastScaler.MANAGER;
+    private static final String COMPONENT = ObjectMetaView.AUTOSCALER_MANAGER;
 
     /** Changes of the target and its pods wait for the next interval. */
     static final Duration INTERVAL = Duration.ofSeconds(15);

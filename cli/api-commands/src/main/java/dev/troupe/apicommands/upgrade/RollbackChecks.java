@@ -61,6 +61,6 @@ final class RollbackChecks {
         if (objects.size() > NAMED_OBJECTS) {
             message.append("  and ").append(objects.size() - NAMED_OBJECTS).append(" more\n");
         }
-        throw new IOException(message + "Delete them, or remove these fields.");
+        throw new IOException(message + "Delete those of new kinds, and change these fields in the others.");
     }
 }

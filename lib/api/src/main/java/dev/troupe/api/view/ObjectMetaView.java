@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The metadata of an object of any kind, or of a template. */
 public final class ObjectMetaView {
+    /** The field manager of HorizontalPodAutoscalers. They set no other field of a workload than its replicas. */
+    public static final String AUTOSCALER_MANAGER = "horizontal-pod-autoscaler";
+
     private final JsonNode tree;
 
     ObjectMetaView(JsonNode tree) {

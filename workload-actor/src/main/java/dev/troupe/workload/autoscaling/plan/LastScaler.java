@@ -1,5 +1,6 @@
 package dev.troupe.workload.autoscaling.plan;
 
+import dev.troupe.api.view.ObjectMetaView;
 import java.util.List;
 
 /**
@@ -12,11 +13,8 @@ public enum LastScaler {
     /** The managers were cleared, or old ones were merged. Then only the condition {@code ScaledToZero} can tell. */
     UNKNOWN;
 
-    /** The name under which autoscalers write. They set no other field of a workload than its replicas. */
-    public static final String MANAGER = "horizontal-pod-autoscaler";
-
     public static LastScaler of(List<String> managers) {
-        if (managers.contains(MANAGER)) {
+        if (managers.contains(ObjectMetaView.AUTOSCALER_MANAGER)) {
             return AUTOSCALER;
         }
         return managers.isEmpty() || managers.contains("ancient-changes") ? UNKNOWN : SOMEBODY_ELSE;
