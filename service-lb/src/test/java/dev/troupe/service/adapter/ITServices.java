@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -244,19 +245,29 @@ class ITServices {
             assertThat(say(far, "192.0.2.1", NODE_PORT)).isEqualTo("10.89.1.2");
             balance("udp", NODE_PORT_ONLY, 0, List.of("10.89.1.3"));
             // Nobody has to wait until the kernel's entry expires.
-            await().until(() -> say(inside, CLUSTER_IP, 80).equals("10.89.1.3"));
-            await().until(() -> say(far, "192.0.2.1", NODE_PORT).equals("10.89.1.3"));
+            awaitBackend(inside, CLUSTER_IP, 80, "10.89.1.3");
+            awaitBackend(far, "192.0.2.1", NODE_PORT, "10.89.1.3");
 
             install(true); // the backend is replaced while the node restarts
             balance("udp", NODE_PORT_ONLY, 0, List.of("10.89.1.2"));
-            await().until(() -> say(inside, CLUSTER_IP, 80).equals("10.89.1.2"));
-            await().until(() -> say(far, "192.0.2.1", NODE_PORT).equals("10.89.1.2"));
+            awaitBackend(inside, CLUSTER_IP, 80, "10.89.1.2");
+            awaitBackend(far, "192.0.2.1", NODE_PORT, "10.89.1.2");
         }
     }
 
-    /** Sends more than one packet holds. */
+    /** An answer is lost if the kernel's entry is deleted while it is on its way, so the client asks again. */
+    private void awaitBackend(DatagramSocket socket, String address, int port, String backend) {
+        await().ignoreException(SocketTimeoutException.class)
+                .until(() -> say(socket, address, port, Duration.ofSeconds(1)).equals(backend));
+    }
+
     private String say(DatagramSocket socket, String address, int port) throws IOException {
-        socket.setSoTimeout((int) Namespaces.TIMEOUT.toMillis());
+        return say(socket, address, port, Namespaces.TIMEOUT);
+    }
+
+    /** Sends more than one packet holds. */
+    private String say(DatagramSocket socket, String address, int port, Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
         socket.send(new DatagramPacket(new byte[3000], 3000, at.address(address).toInetAddress(), port));
         DatagramPacket answer = new DatagramPacket(new byte[100], 100);
         socket.receive(answer);
