@@ -8,6 +8,7 @@ import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.SharedCluster;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.image.ImageArchive;
+import dev.troupe.node.image.ImageFile;
 import dev.troupe.node.image.SmallImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,10 @@ class ITImagePulls {
         this.kubectl = kubectl;
         Path archive = Files.createTempFile("image", ".tar");
         ImageArchive image = new ImageArchive();
-        image.add(SmallImages.busybox(HostPrograms.find("busybox")), List.of("example:1"));
+        // With the same content as the cluster's busybox, a pull would change the imageID of other tests' pods.
+        image.add(
+                SmallImages.busybox(HostPrograms.find("busybox")).with(ImageFile.text("name", "example")),
+                List.of("example:1"));
         image.write(archive);
         registry = Registry.start(cluster.nodePid(), archive, PORT);
     }
