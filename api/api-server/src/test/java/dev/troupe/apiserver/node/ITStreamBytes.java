@@ -153,6 +153,13 @@ final class ITStreamBytes {
         });
     }
 
+    /** The input is more than the pod's socket takes, so the runtime still holds some of it when the client leaves. */
+    @ParameterizedTest
+    @EnumSource(Route.class)
+    void aSlowPortGetsTheInputOfAClientThatHasLeft(Route route) {
+        inPodsNode(() -> check(route, new Transfer(Kind.PORT_FORWARD, Order.CLIENT, Slow.COMMAND, MAX_BYTES, 0)));
+    }
+
     /** The manual names this limit and the next one. */
     @Test
     void theRuntimeAloneCutsAResponseToAClientThatHasClosedItsOutput() {

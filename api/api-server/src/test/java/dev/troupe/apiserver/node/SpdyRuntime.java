@@ -28,7 +28,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A streaming server that uses SPDY as a container runtime does. It echoes stdin on stdout, and a port's data on the
- * same stream; the end of the input ends the command.
+ * same stream; the end of the input ends the command or the port.
  */
 public final class SpdyRuntime implements AutoCloseable {
     static final String SUCCESS = "{\"metadata\":{},\"status\":\"Success\"}";
@@ -36,6 +36,8 @@ public final class SpdyRuntime implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     public final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
     public final BlockingQueue<String> resizes = new LinkedBlockingQueue<>();
+    /** For each connection that a client has ended, how many of its streams the client had ended before. */
+    final BlockingQueue<Integer> disconnections = new LinkedBlockingQueue<>();
     /** The output of a command that ends by itself; if empty, it runs until the end of its input. */
     public volatile String output = "";
 
@@ -67,15 +69,20 @@ public final class SpdyRuntime implements AutoCloseable {
             EmbeddedChannel codec = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
             Map<String, Integer> streams = new HashMap<>();
             byte[] buffer = new byte[100_000];
+            int endedStreams = 0;
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 codec.writeInbound(Unpooled.copiedBuffer(buffer, 0, n));
                 for (Object frame = codec.readInbound(); frame != null; frame = codec.readInbound()) {
                     take(frame, streams, codec);
+                    if (frame instanceof SpdyDataFrame data && data.isLast()) {
+                        endedStreams++;
+                    }
                 }
                 for (ByteBuf sent = codec.readOutbound(); sent != null; sent = codec.readOutbound()) {
                     out.write(ByteBufUtil.getBytes(sent));
                 }
             }
+            disconnections.add(endedStreams);
         } catch (IOException e) {
             // The other side has disconnected.
         }
@@ -102,8 +109,13 @@ public final class SpdyRuntime implements AutoCloseable {
             }
             int back = streams.getOrDefault("stdoutnull", data.streamId());
             codec.writeOutbound(new DefaultSpdyDataFrame(back, data.content().retain()));
-            if (data.isLast()) {
+            if (data.isLast() && streams.containsKey("errornull")) {
                 end(streams, codec);
+            } else if (data.isLast()) {
+                int errorsOfPort = data.streamId() - 2;
+                codec.writeOutbound(
+                        data(data.streamId(), "").setLast(true),
+                        data(errorsOfPort, "").setLast(true));
             }
         }
     }

@@ -145,12 +145,14 @@ final class StreamClient implements AutoCloseable {
         write(protocol == Protocol.SPDY ? new DefaultSpdyPingFrame(1) : new PingWebSocketFrame());
     }
 
-    /** Ends the connection from this side. */
+    /** Ends the connection from this side. As in kubectl, a forwarded connection is only one stream of an SPDY connection. */
     void leave() throws IOException {
-        if (protocol == Protocol.SPDY) {
-            socket.shutdownOutput();
-        } else {
+        if (protocol == Protocol.WEBSOCKET) {
             write(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+        } else if (port != 0) {
+            closeInput();
+        } else {
+            socket.shutdownOutput();
         }
     }
 

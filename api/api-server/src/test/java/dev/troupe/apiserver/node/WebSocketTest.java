@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -202,6 +203,15 @@ final class WebSocketTest {
         socket.abort();
         assertThatThrownBy(() -> connect("portforward", new Messages(), "v4.channel.k8s.io"))
                 .hasCauseInstanceOf(WebSocketHandshakeException.class);
+    }
+
+    @Test
+    void thePortsOfAClientThatLeavesEndBeforeTheConnectionToTheRuntime() throws Exception {
+        List<Consumer<WebSocket>> waysToLeave = List.of(socket -> socket.sendClose(1000, ""), WebSocket::abort);
+        for (Consumer<WebSocket> leave : waysToLeave) {
+            leave.accept(connect("portforward?ports=80&ports=8080", new Messages(), "v4.channel.k8s.io"));
+            assertThat(runtime.disconnections.poll(1, TimeUnit.MINUTES)).isEqualTo(2);
+        }
     }
 
     /** The JDK's client would not send the name of this protocol. */

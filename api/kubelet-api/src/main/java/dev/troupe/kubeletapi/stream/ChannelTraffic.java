@@ -2,6 +2,7 @@ package dev.troupe.kubeletapi.stream;
 
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Timer;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
@@ -22,6 +23,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
 
     private static final Logger LOG = LoggerFactory.getLogger(ChannelTraffic.class);
 
+    private final Vertx vertx;
     private final ServerWebSocket client;
     private final SpdyClient spdy;
     private final SubProtocol protocol;
@@ -37,9 +39,16 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     private final Set<Integer> withoutResult = new HashSet<>();
 
     private final Promise<Void> allAccepted = Promise.promise();
+    private final Promise<Void> released = Promise.promise();
 
     ChannelTraffic(
-            ServerWebSocket client, NetSocket backend, SubProtocol protocol, Channels channels, StreamRelay.End relay) {
+            Vertx vertx,
+            ServerWebSocket client,
+            NetSocket backend,
+            SubProtocol protocol,
+            Channels channels,
+            StreamRelay.End relay) {
+        this.vertx = vertx;
         this.client = client;
         this.spdy = new SpdyClient(backend::write, this);
         this.protocol = protocol;
@@ -49,11 +58,8 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
                 protocol.endsWithStatus() && channels.spdyProtocol().equals(Channels.WITH_STATUS);
     }
 
-    /**
-     * @param timeout how long the runtime may take to accept the streams
-     * @return completed when it has, or when the stream has ended
-     */
-    Future<Void> open(Vertx vertx, Duration timeout) {
+    /** @param timeout how long the runtime may take to accept the streams */
+    void open(Duration timeout) {
         for (Channels.Channel channel : channels.all()) {
             int stream = spdy.open(channel.headers());
             byStream.put(stream, channel);
@@ -77,7 +83,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
                 protocol.send(client, channel.number(), Buffer.buffer(channel.greeting()));
             }
         }
-        return allAccepted.future().andThen(_ -> vertx.cancelTimer(timer));
+        allAccepted.future().onComplete(_ -> vertx.cancelTimer(timer));
     }
 
     /** A runtime that has waited too long for the streams neither answers nor closes its connection. */
@@ -113,6 +119,22 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
         }
     }
 
+    /**
+     * A runtime drops the input of a command if the connection ends before it has accepted the streams. It drops that of a port
+     * at any time, so those streams are ended one by one, and the runtime's answer then ends the connection.
+     */
+    @Override
+    public Future<?> endInput() {
+        if (!channels.spdyProtocol().equals(Channels.PORT_FORWARD)) {
+            return allAccepted.future();
+        }
+        streams.values().forEach(spdy::end);
+        streams.clear();
+        Timer limit = vertx.timer(StreamRelay.BACKEND_LINGER);
+        released.future().onComplete(_ -> limit.cancel());
+        return limit;
+    }
+
     @Override
     public void fromBackend(Buffer bytes) {
         spdy.receive(bytes);
@@ -121,7 +143,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void received(int stream, Buffer data) {
         Channels.Channel channel = byStream.get(stream);
-        if (channel != null) {
+        if (channel != null && !client.isClosed()) {
             protocol.send(client, channel.number(), data);
             withoutResult.remove(channel.number());
         }
@@ -154,6 +176,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void release() {
         allAccepted.tryComplete();
+        released.complete();
         spdy.close();
     }
 }

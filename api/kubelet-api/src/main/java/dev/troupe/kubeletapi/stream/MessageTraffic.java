@@ -3,7 +3,6 @@ package dev.troupe.kubeletapi.stream;
 import dev.troupe.api.ApiException;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.node.NodeAccess.StreamRequest;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
@@ -72,17 +71,15 @@ final class MessageTraffic implements Tunnel.Traffic {
 
     private StreamRelay join(ClientWebSocket client, NetSocket backend) {
         ServerWebSocket socket = client.socket();
-        Promise<Void> accepted = Promise.promise();
-        StreamRelay relay = new StreamRelay(client, backend, end -> converter(socket, backend, end, accepted));
+        StreamRelay relay = new StreamRelay(client, backend, end -> converter(socket, backend, end));
         socket.exceptionHandler(failure -> LOG.debug("the client of a stream disconnected", failure));
         socket.binaryMessageHandler(relay::fromClient);
         socket.textMessageHandler(message -> relay.fromClient(Buffer.buffer(message)));
         socket.drainHandler(_ -> relay.clientDrained());
-        // A runtime drops the input of a client that leaves before its streams are accepted.
-        socket.endHandler(_ -> accepted.future().onComplete(_ -> relay.clientEnded()));
+        socket.endHandler(_ -> relay.clientEnded());
         socket.closeHandler(_ -> {
             if (client.hasSentClose()) {
-                accepted.future().onComplete(_ -> relay.clientClosed());
+                relay.clientClosed();
             } else {
                 relay.clientEnded();
             }
@@ -90,14 +87,13 @@ final class MessageTraffic implements Tunnel.Traffic {
         return relay;
     }
 
-    private StreamRelay.Protocol converter(
-            ServerWebSocket client, NetSocket backend, StreamRelay.End end, Promise<Void> accepted) {
+    private StreamRelay.Protocol converter(ServerWebSocket client, NetSocket backend, StreamRelay.End end) {
         if (protocol == SubProtocol.TUNNEL) {
-            accepted.complete(); // The client opens the streams itself.
             return new UnreadBytes(bytes -> protocol.send(client, bytes.getBytes()), backend);
         }
-        ChannelTraffic traffic = new ChannelTraffic(client, backend, protocol, channels, end);
-        traffic.open(requestContext.context().owner(), streamTimeout).onComplete(accepted);
+        ChannelTraffic traffic =
+                new ChannelTraffic(requestContext.context().owner(), client, backend, protocol, channels, end);
+        traffic.open(streamTimeout);
         return traffic;
     }
 }

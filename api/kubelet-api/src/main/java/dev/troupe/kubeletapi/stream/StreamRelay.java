@@ -1,5 +1,6 @@
 package dev.troupe.kubeletapi.stream;
 
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.time.Duration;
@@ -40,6 +41,15 @@ final class StreamRelay {
 
         void fromBackend(Buffer bytes);
 
+        /**
+         * Follows the client's last data, perhaps more than once.
+         *
+         * @return completed when the backend's connection can be closed without a loss of that data
+         */
+        default Future<?> endInput() {
+            return Future.succeededFuture();
+        }
+
         /** Tells the client that the stream has failed for this reason, unless the backend has completed it. */
         void failIfIncomplete(String why);
 
@@ -55,7 +65,7 @@ final class StreamRelay {
 
     private enum State {
         OPEN,
-        /** The client's connection is closed, and the rest of its data is in memory. */
+        /** The client's connection is closed, and the rest of its data is still on its way. */
         CLIENT_CLOSED,
         /** The backend's connection is closed, and the rest of its data is in memory. */
         BACKEND_CLOSED,
@@ -103,7 +113,7 @@ final class StreamRelay {
     }
 
     private void fromBackend(Buffer bytes) {
-        if (!isClientReading()) {
+        if (state == State.OVER) {
             return;
         }
         try {
@@ -137,7 +147,12 @@ final class StreamRelay {
 
     /** Nothing more comes from the client, and it wants nothing more. */
     void clientEnded() {
-        if (state != State.OVER) {
+        if (state == State.OPEN) {
+            clientClosed();
+        }
+        if (state == State.CLIENT_CLOSED) {
+            protocol.endInput().onComplete(_ -> closeBoth());
+        } else {
             closeBoth();
         }
     }
@@ -153,10 +168,13 @@ final class StreamRelay {
         if (isClientReading()) {
             protocol.failIfIncomplete(why);
         }
-        clientEnded();
+        closeBoth();
     }
 
     private void closeBoth() {
+        if (state == State.OVER) {
+            return;
+        }
         state = State.OVER;
         protocol.release();
         // A side that cannot write may not read what is still on its way.
