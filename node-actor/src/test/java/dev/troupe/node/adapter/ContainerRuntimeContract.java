@@ -162,6 +162,19 @@ abstract class ContainerRuntimeContract {
     }
 
     @Test
+    void aContainerDoesNotStartInASandboxThatHasStopped() throws Exception {
+        String sandbox = get(runtime().runPodSandbox(sandbox("late")));
+        String id = get(runtime().createContainer(sandbox, container("c", "sleep", "1000"), sandbox("late")));
+        get(runtime().stopPodSandbox(sandbox));
+
+        assertFails(runtime().startContainer(id), RuntimeFailure.Kind.OTHER);
+        ContainerStatus status = get(runtime().containerStatus(id));
+        assertThat(status.state()).isEqualTo(ContainerState.EXITED);
+        assertThat(status.reason()).isEqualTo("StartError");
+        get(runtime().removePodSandbox(sandbox));
+    }
+
+    @Test
     void stoppingAndRemovingWhatIsGoneIsHarmless() throws Exception {
         get(runtime().stopContainer("0".repeat(64), NOW));
         get(runtime().removeContainer("0".repeat(64)));

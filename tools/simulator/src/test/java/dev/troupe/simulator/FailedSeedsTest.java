@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Test;
 /** The seeds that have found a fault keep all invariants. */
 @Tag("background")
 class FailedSeedsTest {
-    /** A controller that spins, three restorations that revive pods, and a replacement that looks old. */
-    static final List<Long> CLUSTER = List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L);
+    /** A controller that spins, three restorations that revive pods, a replacement that looks old, and a start in a dead sandbox. */
+    static final List<Long> CLUSTER =
+            List.of(18L, 1798633821318L, 1798633821383L, 1798633821600L, 1798901709460L, 1799100441582L);
 
     static final List<Long> MEMBERS = List.of(
             397L,

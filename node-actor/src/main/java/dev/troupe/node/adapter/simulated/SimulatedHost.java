@@ -166,6 +166,9 @@ final class SimulatedHost {
         if (container.state() != ContainerState.CREATED) {
             throw new RuntimeFailure(Kind.FAILED_PRECONDITION, "container " + id + " is " + container.state());
         }
+        if (!sandbox(container.sandboxId()).ready()) {
+            failToStart(id, "sandbox " + container.sandboxId() + " is not running");
+        }
         containers.put(id, container.started(now()));
         return container.config();
     }
