@@ -112,8 +112,9 @@ final class RunPlan {
                         || volume.getProjected() != null);
     }
 
+    /** A dead sandbox is stopped only once, and that would miss a container whose start is under way. */
     private void makeSandbox(Optional<Sandbox> ready) {
-        if (ready.isPresent()) {
+        if (ready.isPresent() || workerState.isMaking()) {
             return;
         }
         boolean clear = true;

@@ -184,6 +184,15 @@ class PodPlannerTest {
     }
 
     @Test
+    void stopsADeadSandboxOnlyAfterTheStartThatIsUnderWay() {
+        Scene scene = new Scene("").sandbox(0, false);
+        scene.inFlight.add(PodAction.startKey("main"));
+        assertThat(scene.steps()).doesNotContain(new PodAction.StopSandbox("sandbox-0"));
+        scene.inFlight.clear();
+        assertThat(scene.running("main", 0).steps()).containsExactly(new PodAction.StopSandbox("sandbox-0"));
+    }
+
+    @Test
     void removesOldSandboxThatHoldsNothingAnyMore() {
         Scene scene = new Scene("").sandbox(0, false).sandbox(1, true).running("main", 0);
         scene.instances.replaceAll(i -> new ObservedPodState.Instance(
