@@ -34,7 +34,8 @@ class FailedSeedsTest {
     /**
      * A move that separates a pod's volumes, undos to discarded data, a backup of half a group, a standby copy that seems old,
      * a restored move that deletes later writes, a snapshot of what a volume has left behind, a promotion that undo overlooks,
-     * a report that a restoration takes back unseen, and a lost volume that counts as restored already.
+     * a report that a restoration takes back unseen, a lost volume that counts as restored already, and a request that
+     * outlives a restoration.
      */
     static final List<Long> VOLUMES = List.of(
             9L,
@@ -47,7 +48,8 @@ class FailedSeedsTest {
             1798874177721L,
             1798884547797L,
             1798885905585L,
-            1798931507751L);
+            1798931507751L,
+            1799103401867L);
 
     /**
      * A restart that counts as the next change, a change that is blamed for nodes that were cut off, a clock that hides a dead node,

@@ -144,7 +144,6 @@ final class FaultSchedule {
         Map<ResourceKey, StoredObject> backup = journal.feed().all();
         return () -> {
             runControlPlane(false);
-            // No request outlives the restart of all control nodes.
             Duration restart = Duration.ofSeconds(10);
             lastEnd = Collections.max(List.of(lastEnd, world.elapsed().plus(restart)));
             world.after(restart, () -> {

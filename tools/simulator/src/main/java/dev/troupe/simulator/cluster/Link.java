@@ -3,6 +3,7 @@ package dev.troupe.simulator.cluster;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
@@ -71,8 +72,9 @@ final class Link implements ObjectClient {
                 answer.completeExceptionally(timeout());
             }
         });
+        long era = era();
         world.after(world.upTo(delay, stream), () -> {
-            if (answer.isDone() || !passes(stream)) {
+            if (answer.isDone() || !passes(stream) || era() != era) {
                 return;
             }
             long before = journal.feed().head();
@@ -85,6 +87,11 @@ final class Link implements ObjectClient {
             });
         });
         return answer;
+    }
+
+    /** A restoration begins a new one. It restarts all control nodes, and no request outlives that. */
+    private long era() {
+        return Era.start(journal.feed().head());
     }
 
     private boolean passes(String stream) {
