@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.persistence.replication.plan.Roles;
-import dev.troupe.persistence.replication.raft.LogListener;
 import dev.troupe.persistence.replication.raft.RaftMember;
 import dev.troupe.persistence.replication.raft.RaftOptions;
 import dev.troupe.persistence.replication.state.GroupMember;
@@ -12,7 +11,6 @@ import dev.troupe.persistence.replication.state.GroupState;
 import dev.troupe.persistence.replication.state.LogPosition;
 import dev.troupe.pki.NodeIdentity;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -279,27 +276,5 @@ class ITRoleChanges {
             files.close();
             assertThat(failed).as("followRoles has failed").isFalse();
         }
-    }
-
-    private record NoDatabase(LogPosition flushed) implements LogListener {
-        @Override
-        public void apply(long term, long index, InputStream entry) {}
-
-        @Override
-        public void reached(long index) {}
-
-        @Override
-        public CompletionStage<byte[]> answer(byte[] question) {
-            return CompletableFuture.completedFuture(question);
-        }
-
-        @Override
-        public void leaderChanged() {}
-
-        @Override
-        public void fellBehind(long first) {}
-
-        @Override
-        public void failed(String what, Throwable cause) {}
     }
 }

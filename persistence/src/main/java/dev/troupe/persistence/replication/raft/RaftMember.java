@@ -37,6 +37,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.AwaitToRun;
 import org.jspecify.annotations.Nullable;
 
 /** This node's Raft server. */
@@ -248,6 +249,8 @@ public final class RaftMember implements MemberLog {
 
     @Override
     public void close() throws IOException {
+        // Ratis would wait for this thread while it holds the log's lock, which the thread may need.
+        new RatisInternals(division).cacheEviction().ifPresent(AwaitToRun::close);
         server.close();
     }
 }

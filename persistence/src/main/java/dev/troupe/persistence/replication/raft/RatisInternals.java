@@ -1,5 +1,7 @@
 package dev.troupe.persistence.replication.raft;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -11,10 +13,13 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.util.AwaitToRun;
+import org.apache.ratis.util.MemoizedSupplier;
 
 /**
- * The parts of a Ratis server that {@link RoleCorrections} needs, and that are not public. If a version of Ratis lacks one,
- * no member starts. Callers hold the server's monitor, as Ratis does when it changes a role.
+ * The parts of a Ratis server that Troupe needs, and that are not public. If a version of Ratis lacks one, no member
+ * starts. Callers that deal with roles hold the server's monitor, as Ratis does when it changes a role.
  */
 final class RatisInternals {
     private static final String REASON = "listeners answer candidates";
@@ -26,6 +31,8 @@ final class RatisInternals {
     private final Bound pauseElections;
     private final Bound leaderState;
     private final Bound putConfiguration;
+    private final MemoizedSupplier<?> log;
+    private final VarHandle cacheEviction;
 
     /** A method of one object. */
     private record Bound(Object target, Method method) {
@@ -59,6 +66,9 @@ final class RatisInternals {
                     "addRaftConfigurationImpl",
                     long.class,
                     server.getRaftConf().getClass());
+            this.log = (MemoizedSupplier<?>) field(field(server, "state"), "log");
+            this.cacheEviction = MethodHandles.privateLookupIn(SegmentedRaftLog.class, MethodHandles.lookup())
+                    .findVarHandle(SegmentedRaftLog.class, "cacheEviction", AwaitToRun.class);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Ratis does not fit to Troupe", e);
         }
@@ -68,6 +78,11 @@ final class RatisInternals {
         Field field = target.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field.get(target);
+    }
+
+    /** The thread that evicts entries from the log's cache. There is none before the log has been opened. */
+    Optional<AwaitToRun> cacheEviction() {
+        return log.isInitialized() ? Optional.of((AwaitToRun) cacheEviction.get(log.get())) : Optional.empty();
     }
 
     void pauseElections(boolean pause) {

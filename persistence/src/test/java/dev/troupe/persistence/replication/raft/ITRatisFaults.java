@@ -135,6 +135,16 @@ class ITRatisFaults {
         assertThat(kept.await(1, TimeUnit.MILLISECONDS)).as("once for both").isFalse();
     }
 
+    @Test
+    void holdsTheLogsLockWhileItWaitsForAnEviction() throws Exception {
+        Division server = lead(NEVER, a);
+        CompletableFuture<Boolean> locked = EvictionProbe.lockedAtItsEnd(server);
+
+        server.getRaftServer().close();
+
+        assertThat(locked).isCompletedWithValue(true);
+    }
+
     /** Counts its heartbeats while it does not store entries. */
     private final class SlowFollower implements AutoCloseable {
         private static final String HOOK = "RaftServerImpl.appendEntries";
