@@ -98,9 +98,10 @@ class ITRatisFaults {
 
     @Test
     void floodsAFollowerThatIsBehindWithHeartbeats() throws Exception {
-        try (SlowFollower follower = new SlowFollower()) {
-            Division leader = follower.holdEntries(20_000);
+        ratis.start(NEVER, NEVER, b, a);
+        Division leader = lead(20_000, a, b);
 
+        try (SlowFollower follower = new SlowFollower()) {
             await().until(() -> !send(leader, writeRequestType(), "waits").isDone() && follower.heartbeats.get() > 100);
         }
     }
@@ -108,8 +109,12 @@ class ITRatisFaults {
     @Test
     void sendsNoEarlyHeartbeatWithTroupesTransport() throws Exception {
         ratis.use(new QuietGrpc());
+        Division other = ratis.start(NEVER, NEVER, b, a);
+        Division leader = lead(NEVER, a, b);
+        await("the heartbeat that tells of the leader's first commit has arrived")
+                .until(() -> other.getRaftLog().getLastCommittedIndex() >= 0);
+
         try (SlowFollower follower = new SlowFollower()) {
-            Division leader = follower.holdEntries(NEVER);
             List<CompletableFuture<RaftClientReply>> writes = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 writes.add(send(leader, writeRequestType(), "waits"));
@@ -146,16 +151,13 @@ class ITRatisFaults {
     }
 
     /** Counts its heartbeats while it does not store entries. */
-    private final class SlowFollower implements AutoCloseable {
+    private static final class SlowFollower implements AutoCloseable {
         private static final String HOOK = "RaftServerImpl.appendEntries";
 
         final AtomicInteger heartbeats = new AtomicInteger();
         final CompletableFuture<Void> released = new CompletableFuture<>();
 
-        /** Returns the leader, whose heartbeats are due after half of this election timeout. */
-        Division holdEntries(int timeout) throws IOException {
-            ratis.start(NEVER, NEVER, b, a);
-            Division leader = lead(timeout, a, b);
+        SlowFollower() {
             CodeInjectionForTesting.put(HOOK, (_, _, arguments) -> {
                 if (((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0) {
                     released.join();
@@ -164,7 +166,6 @@ class ITRatisFaults {
                 }
                 return true;
             });
-            return leader;
         }
 
         @Override
