@@ -34,7 +34,10 @@ class ITVolumesOfFormats {
         "5,node-1,pooled,three orders",
         "5,node-1,plain,four orders",
         "5,node-1,second,five orders",
-        "5,node-2,imported,six orders"
+        "5,node-2,imported,six orders",
+        "6,node-1,data,one order",
+        "6,node-1,pooled,three orders",
+        "6,node-1,plain,four orders"
     })
     void aPodReadsWhatWasWritten(int format, String node, String claim, String orders) throws IOException {
         Path state = unpack(format, node);
@@ -56,7 +59,14 @@ class ITVolumesOfFormats {
     }
 
     @ParameterizedTest
-    @CsvSource({"4,Snapshot,two orders", "4,Standby,three orders", "5,Snapshot,two orders", "5,Standby,three orders"})
+    @CsvSource({
+        "4,Snapshot,two orders",
+        "4,Standby,three orders",
+        "5,Snapshot,two orders",
+        "5,Standby,three orders",
+        "6,Snapshot,two orders",
+        "6,Standby,three orders"
+    })
     void aCopyBecomesAVolume(int format, String purpose, String orders) throws IOException {
         VolumeCopy copy = new VolumeCopy(find(format, "/spec/purpose", purpose));
         Files.move(unpack(format, copy.node()), folder.resolve("n1"));

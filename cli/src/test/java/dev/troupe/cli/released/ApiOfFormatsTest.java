@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApiOfFormatsTest {
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5})
+    @ValueSource(ints = {1, 5, 6})
     void everyPathVerbAndFieldIsStillThere(int format) throws IOException {
         TreeSet<String> then;
         try (InputStream in = new GZIPInputStream(new StoredData(format).open("openapi-v2.json.gz"))) {

@@ -34,6 +34,7 @@ class CommandLineOfFormatsTest {
     static List<Help> helps() throws IOException {
         List<Help> helps = new ArrayList<>(helpsOf(1));
         helps.addAll(helpsOf(5));
+        helps.addAll(helpsOf(6));
         return helps;
     }
 

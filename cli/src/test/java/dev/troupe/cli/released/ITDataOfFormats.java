@@ -45,7 +45,16 @@ class ITDataOfFormats {
 
     /** The first has founded the journal, and the other has copied it. */
     @ParameterizedTest
-    @CsvSource({"3,node-1,632", "3,node-3,632", "4,node-1,670", "4,node-3,670", "5,node-1,921", "5,node-3,921"})
+    @CsvSource({
+        "3,node-1,632",
+        "3,node-3,632",
+        "4,node-1,670",
+        "4,node-3,670",
+        "5,node-1,921",
+        "5,node-3,921",
+        "6,node-1,953",
+        "6,node-3,953"
+    })
     void aMemberIsRecoveredFromItsDatabaseAndLog(int format, String node, long shipped) throws Exception {
         StoredData data = unpack(format);
         for (String name : List.of("data", "raft", "password")) {
@@ -73,7 +82,7 @@ class ITDataOfFormats {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5})
+    @ValueSource(ints = {3, 4, 5, 6})
     void theBackupRestoresWhole(int format) throws Exception {
         StoredData data = unpack(format);
         data.restoreBackup(folder);
@@ -81,7 +90,7 @@ class ITDataOfFormats {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5})
+    @ValueSource(ints = {3, 4, 5, 6})
     void thePlaceRestoresWhole(int format) throws Exception {
         StoredData data = unpack(format);
         BackupKey key = BackupKey.ofCluster(cluster.resolve("pki"));
@@ -96,7 +105,14 @@ class ITDataOfFormats {
     }
 
     @ParameterizedTest
-    @CsvSource({"4,data,one order", "5,data,one order", "5,pooled,three orders", "5,second,five orders"})
+    @CsvSource({
+        "4,data,one order",
+        "5,data,one order",
+        "5,pooled,three orders",
+        "5,second,five orders",
+        "6,data,one order",
+        "6,pooled,three orders"
+    })
     void thePlaceHasTheVolume(int format, String claim, String orders) throws IOException {
         unpack(format);
         Path file = folder.directory().resolve("volume");

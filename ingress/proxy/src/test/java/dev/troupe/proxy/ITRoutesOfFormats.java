@@ -13,7 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The file of routes that a node of a release has written leads to the pods of its last commit. */
 class ITRoutesOfFormats {
@@ -21,11 +22,14 @@ class ITRoutesOfFormats {
 
     private final RouteTables tables = new RouteTables();
 
-    @Test
-    void requestsFindTheirIngressAndItsPods() throws IOException {
-        try (RouteReader reader = new RouteReader(Path.of("../../cli/src/test/resources/format-5/routes.jsonl"))) {
+    @ParameterizedTest
+    @CsvSource({"5,10.213.24.11,10.17.2.5,10.17.3.4", "6,10.213.151.11,10.17.1.7,10.17.2.4"})
+    void requestsFindTheirIngressAndItsPods(int format, String node, String firstPod, String secondPod)
+            throws IOException {
+        Path file = Path.of("../../cli/src/test/resources/format-" + format + "/routes.jsonl");
+        try (RouteReader reader = new RouteReader(file)) {
             RouteReader.Update update = reader.read().orElseThrow();
-            assertThat(update.facts().ingressAddresses()).containsExactly("10.213.24.11");
+            assertThat(update.facts().ingressAddresses()).containsExactly(node);
             tables.prepare(update, new RouteMetrics()).forEach(Runnable::run);
         }
         assertThat(route("/")).isEqualTo(new RouteName("Ingress", "shop", "web"));
@@ -33,7 +37,7 @@ class ITRoutesOfFormats {
         assertThat(tables.ingresses.secret(HOST, _ -> true)).isEqualTo("shop/web-tls");
         assertThat(tables.backends.find(new ServiceBackendRef("shop/web", "http", 0)))
                 .extracting(Backend::host)
-                .containsExactlyInAnyOrder("10.17.2.5", "10.17.3.4");
+                .containsExactlyInAnyOrder(firstPod, secondPod);
     }
 
     private RouteName route(String path) {

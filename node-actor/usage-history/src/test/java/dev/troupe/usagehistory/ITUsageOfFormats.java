@@ -41,6 +41,14 @@ class ITUsageOfFormats {
                         "CONTAINER c 2027-01-03T16:00:00Z MILLIS=190058 CPU_MICROS=28987 MEMORY_BYTES=745472");
     }
 
+    @Test
+    void aPodOfFormat6HasItsReadings() throws IOException {
+        assertThat(hoursOfWriter(6))
+                .containsExactlyInAnyOrder(
+                        "CLAIM pooled 2027-01-05T15:00:00Z VOLUME_BYTES=169984",
+                        "CONTAINER c 2027-01-05T15:00:00Z MILLIS=119003 CPU_MICROS=27843 MEMORY_BYTES=290816");
+    }
+
     private List<String> hoursOfWriter(int format) throws IOException {
         String data = "../../cli/src/test/resources/format-" + format + "/cluster.tar.xz";
         Subprocess.output("tar", "-xJf", data, "-C", folder.toString(), "node-1/pods/usage");

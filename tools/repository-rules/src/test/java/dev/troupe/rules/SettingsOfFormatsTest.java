@@ -50,7 +50,7 @@ class SettingsOfFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5})
+    @ValueSource(ints = {1, 5, 6})
     void everyDefaultIsTheSame(int format) {
         Map<String, ConfigValue> then = settingsOf(format);
         assertThat(then).hasSizeGreaterThan(50);
@@ -67,7 +67,7 @@ class SettingsOfFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 5})
+    @ValueSource(ints = {1, 5, 6})
     void everySettingIsReadSomewhere(int format) throws IOException {
         StringBuilder sources = new StringBuilder();
         for (Path file : CheckoutFiles.endingWith(".java")) {

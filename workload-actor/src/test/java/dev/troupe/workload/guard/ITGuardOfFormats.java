@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The guard knows the rollout that a release was watching, and sees no further change in it. */
 class ITGuardOfFormats {
     @ParameterizedTest
-    @ValueSource(ints = {4, 5})
+    @ValueSource(ints = {4, 5, 6})
     void theNotesDescribeTheWorkloadAsItIs(int format) throws IOException {
         InMemoryCluster cluster = new InMemoryCluster(new ManualClock());
         Json.read(Files.readAllBytes(Path.of("../cli/src/test/resources/format-" + format + "/live.json")))
