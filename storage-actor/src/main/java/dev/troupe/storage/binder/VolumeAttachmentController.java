@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -53,9 +52,6 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     /** After this time, the pods hear that no attacher has answered. */
     private static final Duration ATTACHER_TIMEOUT = Duration.ofMinutes(2);
 
-    /** How long a mounted disk stays attached after its CSIDriver has been replaced by one that needs no attachments. */
-    private static final Duration TIME_TO_UNDO = Duration.ofMinutes(5);
-
     private final Controller.Context context;
     private final ObjectWriter writer;
     private final BindingWriter volumes;
@@ -65,7 +61,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     /** The attachments whose success the pods know. */
     private final Set<String> told = new HashSet<>();
 
-    /** The last error or warning that the pods of an attachment have been told. */
+    /** The last error that the pods of an attachment have been told. */
     private final Map<String, String> errors = new HashMap<>();
 
     /** For each volume, what its waiting pods have been told, by their uid. */
@@ -144,9 +140,8 @@ public final class VolumeAttachmentController implements Reconciler<String> {
             }
             refuse(name, holder, users, having);
         }
-        Optional<Instant> withoutAttaching = use.withoutAttachingSince(volume);
-        if (withoutAttaching.isPresent()) {
-            return dropAttachments(name, users, withoutAttaching.get().plus(TIME_TO_UNDO));
+        if (!use.attaches(volume)) {
+            return dropAttachments(name, users);
         }
         List<CompletionStage<ReconcileResult>> writes = new ArrayList<>(List.of(detach(name, wanted)));
         allowed.forEach(node -> writes.add(attach(volume, node, users)));
@@ -234,36 +229,21 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     /**
      * Deletes the attachments of a volume whose CSIDriver now says that it needs none. Each one stays until its pods have
      * started, because the driver may still expect it for their mounts. If the CSIDriver is wrong, an attacher would detach a
-     * mounted disk under its file system. So such an attachment stays until {@code end}, and its pods get a warning.
+     * mounted disk under its file system. So an attachment that an attacher has seen stays until the disk is unmounted.
      */
-    private CompletionStage<ReconcileResult> dropAttachments(String volume, List<User> users, Instant end) {
-        Instant now = context.clock().instant();
+    private CompletionStage<ReconcileResult> dropAttachments(String volume, List<User> users) {
         List<CompletionStage<ReconcileResult>> results = new ArrayList<>();
         for (Attachment attachment : use.attachments(volume)) {
-            List<User> there = users.stream()
-                    .filter(user -> user.node().equals(attachment.node()))
-                    .toList();
             StoredObject object = attachment.object();
-            if (object.header().terminating()) {
-                continue;
-            }
-            if (use.isReported(attachment) && !isUntouched(object.view()) && now.isBefore(end)) {
-                warnOfDetach(attachment, there, end);
-                results.add(CompletableFuture.completedFuture(ReconcileResult.again(DurationLimits.delay(now, end))));
-            } else if (there.stream().allMatch(User::isRunning)) {
+            boolean isMountedDisk = use.isReported(attachment) && !isUntouched(object.view());
+            boolean havePodsStarted = users.stream()
+                    .filter(user -> user.node().equals(attachment.node()))
+                    .allMatch(User::isRunning);
+            if (!object.header().terminating() && !isMountedDisk && havePodsStarted) {
                 results.add(ReconcileResult.of(writer.deleteUnchanged(object)));
             }
         }
         return ReconcileResult.all(results);
-    }
-
-    private void warnOfDetach(Attachment attachment, List<User> users, Instant when) {
-        String message = "The CSIDriver of volume \"" + attachment.volume() + "\" now has attachRequired: false, so the"
-                + " volume will be detached at " + when + ", although it is mounted. If the driver does attach"
-                + " volumes, restore its CSIDriver before that";
-        if (!message.equals(errors.put(attachment.object().key().name(), message))) {
-            users.forEach(user -> tell(user, "Warning", "VolumeWillBeDetached", message));
-        }
     }
 
     /** An attacher adds its finalizer before it calls the driver. */

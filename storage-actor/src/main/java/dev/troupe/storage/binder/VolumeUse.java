@@ -6,7 +6,6 @@ import dev.troupe.api.OldAnnotations;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.object.StoredObject;
@@ -15,14 +14,12 @@ import dev.troupe.storage.plan.CsiVolumeSource;
 import dev.troupe.storage.plan.MovePolicy;
 import dev.troupe.storage.plan.VolumeHolder;
 import dev.troupe.storage.plan.VolumePhase;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -51,8 +48,8 @@ final class VolumeUse {
 
     private final Index<String, String> nodesOfDisks = new Index<>();
 
-    /** The drivers whose CSIDriver says that they need no attachments, and since when. */
-    private final Map<String, Instant> withoutAttaching = new HashMap<>();
+    /** The drivers whose CSIDriver says that they need no attachments. */
+    private final Set<String> withoutAttaching = new HashSet<>();
 
     private final Map<String, MovePolicy> policiesOfClasses = new HashMap<>();
 
@@ -118,7 +115,7 @@ final class VolumeUse {
             default -> {
                 withoutAttaching.remove(name);
                 if (!deleted && !object.view().at("/spec/attachRequired").asBoolean(true)) {
-                    withoutAttaching.put(name, ObjectMetaView.of(object.view()).creationTimestamp());
+                    withoutAttaching.add(name);
                 }
                 queueAll(queue);
             }
@@ -276,12 +273,7 @@ final class VolumeUse {
     }
 
     boolean attaches(DriverVolume volume) {
-        return !withoutAttaching.containsKey(volume.driver());
-    }
-
-    /** Since when the volume's driver needs no attachments; empty if it needs them. */
-    Optional<Instant> withoutAttachingSince(DriverVolume volume) {
-        return Optional.ofNullable(withoutAttaching.get(volume.driver()));
+        return !withoutAttaching.contains(volume.driver());
     }
 
     MovePolicy policy(DriverVolume volume) {

@@ -143,8 +143,8 @@ class VolumeAttachmentControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, unmount", "false, unmount", "true, time"})
-    void aMountedDiskStaysWithItsAttacherForAWhileWhenItsDriverNoLongerRequiresThat(boolean hasAnswered, String end) {
+    @CsvSource({"true", "false"})
+    void aMountedDiskStaysAttachedUntilItIsUnmountedWhenItsDriverNoLongerRequiresThat(boolean hasAnswered) {
         ResourceKey first = pod("first", "n1");
         awaitAttachments("n1");
         cluster.edit(attachment("n1"), tree -> {
@@ -159,20 +159,12 @@ class VolumeAttachmentControllerTest {
 
         assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
 
-        await().untilAsserted(() -> assertThat(events.messages("VolumeWillBeDetached"))
-                .singleElement()
-                .asString()
-                .contains("volume \"pv\" now has attachRequired: false", "restore its CSIDriver"));
+        clock.advance(Duration.ofDays(1));
+        awaitRefusal("third", "node n1 has it");
+        assertThat(cluster.existing(attachment("n1")).header().terminating()).isFalse();
 
-        if (end.equals("time")) {
-            clock.advance(Duration.ofMinutes(5));
-            cluster.edit(
-                    attachment("n1"),
-                    tree -> tree.withObject("/metadata/labels").put("looked", "again"));
-        } else {
-            cluster.remove(first);
-            setInUse("n1");
-        }
+        cluster.remove(first);
+        setInUse("n1");
         await().until(() -> cluster.committed(Resources.VOLUME_ATTACHMENTS).stream()
                 .allMatch(left -> left.header().terminating()));
     }
