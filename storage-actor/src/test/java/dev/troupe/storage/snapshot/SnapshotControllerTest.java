@@ -265,6 +265,22 @@ class SnapshotControllerTest {
     }
 
     @Test
+    void theDataOfASnapshotOutlivesTheDefinitionOfItsKind() {
+        Taken taken = take();
+        ResourceKey definition =
+                ResourceKey.clusterScoped(Resources.CUSTOM_RESOURCE_DEFINITIONS, SnapshotView.RESOURCE);
+        cluster.objects.delete(definition);
+        await().until(() -> {
+            cluster.clock.advance(Duration.ofSeconds(1));
+            return cluster.objects.find(definition).isEmpty();
+        });
+        cluster.awaitGone(taken.content());
+        StoredObject copy = cluster.objects.existing(taken.copy());
+        assertThat(copy.metadata().annotation("local.troupe.dev/unwanted")).isEmpty();
+        assertThat(new VolumeCopy(copy.view()).isToBeDiscarded()).isFalse();
+    }
+
+    @Test
     void aCopyWithAnUnknownValueStaysWhenItsSnapshotIsDeleted() {
         Taken taken = take();
         cluster.answer(taken.copy(), "Later", "");

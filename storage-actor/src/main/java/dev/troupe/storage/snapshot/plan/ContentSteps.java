@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The job of a CSI driver's snapshot sidecar: each content of a local volume has a VolumeCopy, and shows its state. */
 public final class ContentSteps {
@@ -38,7 +39,8 @@ public final class ContentSteps {
                 .isPresent();
         if (object.header().terminating() && !isNeeded(content, objects)) {
             // The copy outlives the content until its node has discarded it, so no deletion waits for a node.
-            return copy.filter(found -> content.deletesCopy() && !isOther && !CopySteps.isUnwanted(found))
+            boolean deletesCopy = content.deletesCopy() && !isOther && !isApiBeingRemoved(objects);
+            return copy.filter(found -> deletesCopy && !CopySteps.isUnwanted(found))
                     .map(CopySteps::giveUp)
                     .orElseGet(() -> StorageStep.removeFinalizers(object, List.of(ContentView.FINALIZER)));
         }
@@ -54,6 +56,13 @@ public final class ContentSteps {
             return report(content, copy.get(), objects, now);
         }
         return content.handleText().isEmpty() ? take(content, objects, now) : search(content, now);
+    }
+
+    /** Uninstalling another driver's chart can delete the definitions. That is no order to delete the data of local snapshots. */
+    private static boolean isApiBeingRemoved(StorageObjects objects) {
+        return Stream.of(SnapshotView.RESOURCE, ContentView.RESOURCE)
+                .flatMap(name -> objects.find(Resources.CUSTOM_RESOURCE_DEFINITIONS, name).stream())
+                .anyMatch(definition -> definition.header().terminating());
     }
 
     private static boolean fits(ContentView content, VolumeCopy copy) {
