@@ -71,9 +71,6 @@ final class RegistrySetup {
             return (_, _) -> RegistryApi.NONE;
         }
         BackupSettings backups = BackupSettings.from(config);
-        if (settings.backup() && backups.place().isEmpty()) {
-            throw new IllegalArgumentException("troupe.registry.backup needs troupe.backup.place");
-        }
         return (authorizer, objects) -> {
             try {
                 Registry.Surroundings around = new Registry.Surroundings(

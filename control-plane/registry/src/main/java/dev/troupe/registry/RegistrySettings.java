@@ -49,8 +49,14 @@ public record RegistrySettings(
                 config.getInt("max-namespace-images"),
                 config.getInt("min-free-percent"),
                 config.getDuration("keep-unused"),
-                config.getInt("keep-newest-tags"),
+                keptTags(config),
                 config.getDuration("keep-deleted"),
                 config.getBoolean("backup"));
+    }
+
+    private static int keptTags(Config config) {
+        return config.getString("keep-newest-tags").equals("all")
+                ? Integer.MAX_VALUE
+                : config.getInt("keep-newest-tags");
     }
 }

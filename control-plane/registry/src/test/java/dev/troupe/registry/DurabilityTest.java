@@ -41,7 +41,7 @@ class DurabilityTest {
 
     DurabilityTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
-        this.registry = new RegistryUnderTest(api, folder, "keep-newest-tags = 1, backup = true");
+        this.registry = new RegistryUnderTest(api, folder, "keep-newest-tags = 1");
         api.cluster.create(ServerFixture.namespace("kube-system"));
     }
 
@@ -117,6 +117,22 @@ class DurabilityTest {
         }
         for (String kept : List.of("{}", "child", "pinned", "late", "newest", "signature")) {
             assertThat(node.has("default", kept)).as(kept).isTrue();
+        }
+    }
+
+    @Test
+    void keepsEveryTagByDefault() throws Exception {
+        try (var byDefault = new RegistryUnderTest(api, folder, "")) {
+            var node = byDefault.add();
+            for (int release = 0; release < 12; release++) {
+                node.push(APP, "v" + release, "release " + release);
+            }
+            for (int month = 0; month < 3; month++) {
+                node.upkeep().collect();
+                byDefault.clock.advance(MONTH);
+            }
+            assertThat(Json.read(node.get(APP + "/tags/list").body()).path("tags"))
+                    .hasSize(12);
         }
     }
 

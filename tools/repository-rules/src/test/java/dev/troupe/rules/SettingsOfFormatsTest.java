@@ -24,6 +24,10 @@ class SettingsOfFormatsTest {
     private static final Map<String, Object> CHANGED = Map.of(
             "troupe.node.seccomp-default",
             true,
+            "troupe.registry.keep-newest-tags",
+            "all",
+            "troupe.registry.backup",
+            true,
             "troupe.api.event-loops",
             0,
             "troupe.api.default-toleration-seconds",

@@ -32,7 +32,7 @@ record Ageing(OperatedCluster cluster, Duration duration, Path reportFile) {
             troupe.persistence.history { retention = 10m, compact-every = 1m }
             troupe.persistence.embedded.vacuum-every = 1m
             troupe.keep-deleted { secrets = 5m, volumes = 5m }
-            troupe.registry { enabled = true, keep-unused = 1m, keep-deleted = 1h }
+            troupe.registry { enabled = true, keep-unused = 1m, keep-newest-tags = 10, keep-deleted = 1h }
             troupe.node.image-maximum-gc-age = 5m
             troupe.certificates { acme-server = "https://192.168.133.1:14000/dir", acme-ca-file = "/mnt/shared/age/acme.crt" }
             """;
