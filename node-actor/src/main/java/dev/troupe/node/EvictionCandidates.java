@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import java.util.function.Predicate;
 import dev.troupe.api.Resources;
 import dev.troupe.node.disk.DiskUsage;
 import dev.troupe.node.plan.Pods;
@@ -38,23 +39,28 @@ final class EvictionCandidates {
 
     /** The pods that have not ended. */
     CompletionStage<List<Candidate>> of(String resource) {
+        return of(resource, object -> !Pods.hasTerminalPhase(object.as(Pod.class)) && !object.header().terminating());
+    }
+
+    /** The disk usage of all pods. One that is leaving or has ended may still have its files. */
+    CompletionStage<List<Candidate>> diskUsageOfAll() {
+        return of(EvictionRanking.DISK, _ -> true);
+    }
+
+    private CompletionStage<List<Candidate>> of(String resource, Predicate<StoredObject> counts) {
         ContainerFilter ours =
                 new ContainerFilter("", SandboxPlan.nodeLabel(parts.settings().name()));
         return parts.runtime()
                 .listContainerStats(ours)
-                .thenApplyAsync(stats -> measure(resource, pods(), stats), parts.blocking());
+                .thenApplyAsync(stats -> measure(resource, pods(counts), stats), parts.blocking());
     }
 
-    private List<Pod> pods() {
-        List<Pod> pods = new ArrayList<>();
+    private List<Pod> pods(Predicate<StoredObject> counts) {
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
-        for (StoredObject object : parts.feed().list(ours).objects()) {
-            Pod pod = object.as(Pod.class);
-            if (!Pods.hasTerminalPhase(pod) && !object.header().terminating()) {
-                pods.add(pod);
-            }
-        }
-        return pods;
+        return parts.feed().list(ours).objects().stream()
+                .filter(counts)
+                .map(object -> object.as(Pod.class))
+                .toList();
     }
 
     private List<Candidate> measure(String resource, List<Pod> pods, List<ContainerStats> stats) {

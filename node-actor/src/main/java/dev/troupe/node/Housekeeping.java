@@ -47,6 +47,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private final StorageSettings settings;
     private final TimerScheduler<Command> timers;
     private final UnusedImages unused;
+    private final DiskReclaim deletions;
     private DiskPressure pressure = DiskPressure.NONE;
     private @Nullable ImageCollection collection;
     private Instant nextRegular;
@@ -72,7 +73,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     private record Seen(UnusedImages.Listing listing) implements Command {}
 
-    private record Reclaimed(boolean hasHelped, @Nullable Throwable failure) implements Command {}
+    private record Reclaimed(DiskReclaim.Result result, @Nullable Throwable failure) implements Command {}
 
     private record ReclaimOverdue() implements Command {}
 
@@ -96,6 +97,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         this.timers = timers;
         this.unused = new UnusedImages(parts, message -> event("LoadedImageRemoved", message));
         unused.giveWayFor(parts.disk());
+        this.deletions = new DiskReclaim(parts);
         this.nextRegular = now().plus(REGULARLY);
         context.setLoggerName(Housekeeping.class);
         check();
@@ -176,11 +178,14 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         again();
     }
 
-    /** Expendable data gives way for the reserve, and before any pod does. The disks are measured again afterwards. */
+    /** Data is deleted for the reserve before a shortage is reported. The disks are measured again afterwards. */
     private boolean beginsToReclaim(boolean isShort) {
         Need need = isShort ? Need.SHORTAGE : Need.RESERVE;
         boolean hasReclaimed = reclaimedFor != null && reclaimedFor.isAtLeast(need);
         boolean isNeeded = isShort || parts.disk().lacksRoom();
+        if (!isNeeded) {
+            deletions.reset();
+        }
         if (!isNeeded || hasReclaimed || reclaim != Reclaim.IDLE) {
             return false;
         }
@@ -188,8 +193,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         reclaim = Reclaim.AWAITED;
         getContext()
                 .pipeToSelf(
-                        CompletableFuture.supplyAsync(() -> parts.disk().reclaim(need), parts.blocking()),
-                        (helped, failure) -> new Reclaimed(failure == null && helped, failure));
+                        CompletableFuture.supplyAsync(() -> deletions.run(need), parts.blocking()),
+                        (result, failure) -> new Reclaimed(failure == null ? result : DiskReclaim.Result.NOT_FREED, failure));
         timers.startSingleTimer("reclaim", new ReclaimOverdue(), RECLAIM_TIMEOUT);
         return true;
     }
@@ -202,11 +207,21 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         reclaim = Reclaim.IDLE;
         if (isAwaited) {
             timers.cancel("reclaim");
-            if (result.hasHelped()) {
-                reclaimedFor = null; // more may be left to delete when a pod takes the space at once
+            switch (result.result()) {
+                case FREED -> {
+                    reclaimedFor = null; // more may be left to delete when a pod takes the space at once
+                    check();
+                }
+                case NOT_FREED -> check();
+                case UNDECIDED -> withholdShortages();
             }
-            check();
         }
+    }
+
+    /** No pod is evicted while it is open whether the node's own data goes instead. */
+    private void withholdShortages() {
+        machine.forgetShortages();
+        again();
     }
 
     private void reclaimOverdue() {
@@ -238,7 +253,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
             return outdated;
         }
         if (current.needsRoom(seen.files().space(), settings.images(), imagesShort)) {
-            return unused.next(left, seen.used());
+            return unused.nextPulled(left, seen.used());
         }
         return Optional.empty();
     }

@@ -111,6 +111,13 @@ final class Machine {
         }
     }
 
+    /** Until the next check of the disks, none counts as too full. */
+    synchronized void forgetShortages() {
+        if (storage != null) {
+            storage = new NodeFacts.Storage(storage.pressure(), List.of(), storage.images());
+        }
+    }
+
     NodeFacts facts(String runtimeVersion, RuntimeStatus runtime) {
         try {
             if (!Files.isDirectory(settings.paths().state())) {

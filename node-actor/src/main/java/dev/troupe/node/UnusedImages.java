@@ -96,15 +96,9 @@ final class UnusedImages {
         return garbage.nextOutdated(images, used, settings.images(), clock.instant());
     }
 
-    /** The next of these images to remove for space. */
-    Optional<ImageFacts> next(List<ImageFacts> images, Set<String> used) {
-        for (Expendable kind : Expendable.values()) {
-            Optional<ImageFacts> next = garbage.next(ofKind(kind, images), used, settings.images(), clock.instant());
-            if (next.isPresent()) {
-                return next;
-            }
-        }
-        return Optional.empty();
+    /** The next of these images that a collection removes for space. Loaded images are left to the disk's budget. */
+    Optional<ImageFacts> nextPulled(List<ImageFacts> images, Set<String> used) {
+        return garbage.next(ofKind(Expendable.PULLED_IMAGES, images), used, settings.images(), clock.instant());
     }
 
     private List<ImageFacts> ofKind(Expendable kind, List<ImageFacts> images) {
@@ -133,7 +127,9 @@ final class UnusedImages {
                 @Override
                 public Outcome reclaim(Lack lack) throws IOException {
                     synchronized (removing) {
-                        return giveWay(kind, lack);
+                        Listing listing = list().toCompletableFuture().join();
+                        disk.include(listing.files().mountpoint()); // images may have a disk of their own
+                        return giveWay(kind, lack, listing);
                     }
                 }
 
@@ -146,9 +142,9 @@ final class UnusedImages {
     }
 
     /** It lists the images again after each, because a pod that needs the next one may have arrived. */
-    private Outcome giveWay(Expendable kind, Reclaimer.Lack lack) throws IOException {
-        Listing listing = list().toCompletableFuture().join();
-        if (!lacksRoom(listing, lack, 0) || isHopeless(listing, lack)) {
+    private Outcome giveWay(Expendable kind, Reclaimer.Lack lack, Listing first) throws IOException {
+        Listing listing = first;
+        if (!lacksRoom(kind, listing, lack, 0) || isHopeless(listing, lack)) {
             return Outcome.DONE;
         }
         // Pulled images leave some room beyond the reserve, as a regular collection does.
@@ -157,7 +153,7 @@ final class UnusedImages {
                 : 0;
         Set<String> tried = new HashSet<>();
         boolean hasRemoved = false;
-        while (lacksRoom(listing, lack, headroom)) {
+        while (lacksRoom(kind, listing, lack, headroom)) {
             List<ImageFacts> left = ofKind(kind, listing.images()).stream()
                     .filter(image -> !tried.contains(image.id()))
                     .toList();
@@ -180,7 +176,7 @@ final class UnusedImages {
             return garbage.nextOfAnyAge(images, used);
         }
         boolean isCollectionOff = settings.images().highPercent() == 100;
-        return isCollectionOff ? Optional.empty() : next(images, used);
+        return isCollectionOff ? Optional.empty() : garbage.next(images, used, settings.images(), clock.instant());
     }
 
     private boolean tryToRemove(ImageFacts image) {
@@ -193,15 +189,16 @@ final class UnusedImages {
         }
     }
 
-    private boolean lacksRoom(Listing listing, Reclaimer.Lack lack, long headroom) throws IOException {
+    private boolean lacksRoom(Expendable kind, Listing listing, Reclaimer.Lack lack, long headroom) throws IOException {
         DiskSpace space = listing.files().space();
         boolean lacksInodes = space.freeInodes() < settings.reserveInodes(space.inodes());
-        return lack.bytesOn(listing.files().mountpoint()) > -headroom || (lacksInodes && lack.need() != Need.COPY);
+        boolean goesForInodes = kind == Expendable.PULLED_IMAGES && lack.need() != Need.COPY;
+        return lack.bytesOn(listing.files().mountpoint()) > -headroom || (lacksInodes && goesForInodes);
     }
 
     /** A copy that would not fit without the unused images must not cost them all. */
-    private static boolean isHopeless(Listing listing, Reclaimer.Lack lack) throws IOException {
-        long atMost = DISK_BYTES_FOR_PACKED_BYTE * unusedBytes(listing.images(), listing.used());
+    private boolean isHopeless(Listing listing, Reclaimer.Lack lack) throws IOException {
+        long atMost = DISK_BYTES_FOR_PACKED_BYTE * unusedBytes(ofKind(Expendable.PULLED_IMAGES, listing.images()), listing.used());
         return lack.need() == Need.COPY && lack.bytesOn(listing.files().mountpoint()) > atMost;
     }
 

@@ -1,5 +1,9 @@
 package dev.troupe.node;
 
+import dev.troupe.node.plan.config.Labels;
+import dev.troupe.node.port.ContainerConfig;
+import dev.troupe.host.file.Reclaimer;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent whose images fill the disk. */
 class HousekeepingTest {
+    /** What the pod "filler" has written. It is more than 1% of any real disk. */
+    private static final long FILLER_BYTES = 1L << 50;
+
     /** Each image takes a tenth of the disk. */
     private static final Behaviour SMALL_DISK = new Behaviour() {
         @Override
@@ -40,6 +47,12 @@ class HousekeepingTest {
         @Override
         public long diskBytes() {
             return 1000;
+        }
+
+        @Override
+        public Usage usage(ContainerConfig container) {
+            boolean isFiller = "filler".equals(container.labels().get(Labels.POD_NAME));
+            return new Usage(1, 1 << 20, isFiller ? FILLER_BYTES : 0);
         }
     };
 
@@ -143,7 +156,7 @@ class HousekeepingTest {
 
     @Test
     void letsOwnDataGiveWayAndMeasuresAgain() throws Exception {
-        harness.disk.setReclaimer(Expendable.KEPT_LOGS, _ -> {
+        harness.disk.setReclaimer(Expendable.TRANSFERS, _ -> {
             harness.runtime.removeImage(name(9)).toCompletableFuture().join();
             return Outcome.DONE;
         });
@@ -170,14 +183,71 @@ class HousekeepingTest {
         assertThat(hadReported).startsWith(false, false);
     }
 
+    /** Offers scheduled snapshots that promise to free the reserve, and runs this in place of their deletion. */
+    private void whenSnapshotsGo(Runnable deletion) {
+        harness.disk.setReclaimer(Expendable.SCHEDULED_SNAPSHOTS, new Reclaimer() {
+            @Override
+            public Outcome reclaim(Lack lack) {
+                deletion.run();
+                return Outcome.DONE;
+            }
+
+            @Override
+            public long expendableBytes(Path disk) {
+                return FULL;
+            }
+        });
+    }
+
     /** Records which images are left whenever scheduled snapshots would be deleted. */
     private List<List<String>> imagesWhenSnapshotsGo() {
         List<List<String>> left = new CopyOnWriteArrayList<>();
-        harness.disk.setReclaimer(Expendable.SCHEDULED_SNAPSHOTS, _ -> {
-            left.add(images());
-            return Outcome.DONE;
-        });
+        whenSnapshotsGo(() -> left.add(images()));
         return left;
+    }
+
+    /** The images of nine running pods fill the disk. */
+    private void fillWithPods(String ninth) {
+        create(ninth, "i9:1");
+        harness.awaitPhase(ninth, "Running");
+        for (int i = 1; i <= 8; i++) {
+            create("web-" + i, "i" + i + ":1");
+            harness.awaitPhase("web-" + i, "Running");
+        }
+    }
+
+    @Test
+    void aPodAboveItsRequestIsEvictedBeforeSnapshotsGo() throws Exception {
+        List<Boolean> hadEvicted = new CopyOnWriteArrayList<>();
+        whenSnapshotsGo(() -> hadEvicted.add(told("Evicted")));
+        fillWithPods("filler");
+        harness.reserveBytes.set(FULL);
+
+        harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> !hadEvicted.isEmpty());
+        assertThat(hadEvicted).containsOnly(true);
+        assertThat(harness.status("filler").path("reason").asText()).isEqualTo("Evicted");
+        assertThat(harness.events.messages("Evicted")).hasSize(1);
+    }
+
+    @Test
+    void snapshotsGoBeforePodsWithinTheirRequest() throws Exception {
+        List<Boolean> hadEvicted = new CopyOnWriteArrayList<>();
+        whenSnapshotsGo(() -> hadEvicted.add(told("Evicted")));
+        fillWithPods("modest");
+        harness.reserveBytes.set(FULL);
+
+        harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> !hadEvicted.isEmpty());
+        assertThat(hadEvicted).startsWith(false);
+    }
+
+    @Test
+    void loadedImagesStayIfTheyDoNotFreeTheReserve() throws Exception {
+        for (int i = 1; i <= 9; i++) {
+            load(i);
+        }
+        harness.reserveBytes.set(FULL);
+        harness.passTimeUntil(Duration.ofMinutes(12), POLL_INTERVAL, () -> told("ImageGCFailed"));
+        assertThat(images()).hasSize(9);
     }
 
     @Test
@@ -212,19 +282,23 @@ class HousekeepingTest {
     }
 
     @Test
-    void inAShortageSnapshotsDoNotWaitForARuntimeThatIsDown() throws Exception {
+    void whileTheRuntimeIsDownSnapshotsStayAndReclaimableDataGoes() throws Exception {
         harness.close();
         harness = new AgentHarness(folder.resolve("short"), SMALL_DISK, "eviction-hard.nodefs.available = 99%");
         await().until(harness.ready::isDone);
         harness.runtime.breakDown("it hangs");
         harness.settle();
-        AtomicBoolean givenWay = new AtomicBoolean();
-        harness.disk.setReclaimer(Expendable.SCHEDULED_SNAPSHOTS, _ -> {
-            givenWay.set(true);
+        AtomicInteger attempts = new AtomicInteger();
+        harness.disk.setReclaimer(Expendable.TRANSFERS, _ -> {
+            attempts.incrementAndGet();
             return Outcome.DONE;
         });
-        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, givenWay::get);
-        assertThat(givenWay).isTrue();
+        AtomicBoolean haveSnapshotsGone = new AtomicBoolean();
+        whenSnapshotsGo(() -> haveSnapshotsGone.set(true));
+        harness.reserveBytes.set(FULL);
+
+        harness.passTimeUntil(Duration.ofMinutes(3), POLL_INTERVAL, () -> attempts.get() >= 6);
+        assertThat(haveSnapshotsGone).isFalse();
     }
 
     @Test

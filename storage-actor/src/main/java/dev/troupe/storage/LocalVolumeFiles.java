@@ -19,7 +19,7 @@ public record LocalVolumeFiles(Path state) {
         return state.resolve("volumes");
     }
 
-    Path images() {
+    public Path images() {
         return state.resolve("volume-images");
     }
 

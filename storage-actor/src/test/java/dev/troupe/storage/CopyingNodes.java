@@ -1,5 +1,6 @@
 package dev.troupe.storage;
 
+import java.util.function.LongUnaryOperator;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -62,7 +63,8 @@ final class CopyingNodes implements AutoCloseable {
 
     record Machine(NodeVolumes volumes, NodeCopies copies, DiskBudget disk) {
         void reclaim() {
-            disk.reclaim(Need.RESERVE);
+            var _ = disk.deleteReclaimable(Need.RESERVE);
+            Assertions.assertThatNoException().isThrownBy(() -> disk.deleteIrreplaceable(Need.RESERVE));
         }
     }
 
@@ -93,10 +95,20 @@ final class CopyingNodes implements AutoCloseable {
     }
 
     void restart(String name, int minFreePercent) {
+        restart(name, size -> size / 100 * minFreePercent);
+    }
+
+    /** Restarts a node with a reserve of which its disk lacks so many bytes now. The disk must be the node's own. */
+    void restartLacking(String name, long bytes) {
+        long reserve = folder.resolve(name).toFile().getUsableSpace() + bytes;
+        restart(name, _ -> reserve);
+    }
+
+    private void restart(String name, LongUnaryOperator reserve) {
         Path state = folder.resolve(name);
         HostStorage host = LinuxStorage.create();
         LocalVolumeFiles places = new LocalVolumeFiles(state);
-        DiskBudget disk = DiskBudget.ofPercent(places.copies(), minFreePercent);
+        DiskBudget disk = new DiskBudget(places.copies(), reserve);
         CopyPool pool = new CopyPool(places, host.mounts(), disk);
         VolumeLookup lookup = new VolumeLookup(cluster, cluster, events, clock, Map::of);
         NodeVolumes volumes = Volumes.of(name, state, host, pool, new NoImageMounts(), CsiDrivers.NONE, lookup);

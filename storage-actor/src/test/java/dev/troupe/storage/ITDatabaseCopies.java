@@ -296,10 +296,12 @@ class ITDatabaseCopies {
     }
 
     @Test
-    void aStandbyCopyGivesWayOnlyWhileItsSourceHasTheVolume() {
+    void aStandbyCopyGivesWayOnlyWhileItsSourceHasTheVolume() throws IOException {
+        new LinuxMounts().mountTmpfs(Files.createDirectory(folder.resolve("n2")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
         start(true);
+        write(data.resolve("rows"), 20);
         nodes.order("standby", Purpose.STANDBY, "n2", FOLLOWS);
-        nodes.restart("n2", 100);
+        nodes.restartLacking("n2", 10 * MEBIBYTE);
 
         nodes.cutAfterBytes = 0;
         nodes.on("n2").reclaim();

@@ -162,7 +162,7 @@ class ITPoolHealth {
         archive.failures = 1;
         nodes.order("backup", Purpose.BACKUP, "n2", "{" + OF_VOLUME + "}");
 
-        nodes.on("n1").disk().reclaim(Need.SHORTAGE);
+        var _ = nodes.on("n1").disk().deleteReclaimable(Need.SHORTAGE);
         assertThat(places.btrfsPool().resolve("outgoing/backup")).isNotEmptyDirectory();
         assertThat(nodes.attempt("backup").phase()).isEqualTo(Phase.READY);
     }

@@ -1,5 +1,7 @@
 package dev.troupe.storage;
 
+import dev.troupe.storage.port.Mounts;
+import dev.troupe.storage.adapter.LinuxMounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -305,12 +307,14 @@ class ITVolumeCopies {
 
     @Test
     void onAFullDiskCopiesStopAndScheduledSnapshotsGiveWay() throws IOException {
+        new LinuxMounts().mountTmpfs(Files.createDirectory(folder.resolve("n1")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
         nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
-        byte[] content = write(nodes.mount("n1", "a"), MEBIBYTE);
+        byte[] content = write(nodes.mount("n1", "a"), 20 * MEBIBYTE);
         nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}");
         nodes.order("scheduled", Purpose.SNAPSHOT, "n1", "{'expendable': true, " + OF_VOLUME + "}");
+        nodes.order("newest", Purpose.SNAPSHOT, "n1", "{'expendable': true, " + OF_VOLUME + "}");
 
-        nodes.restart("n1", 100);
+        nodes.restartLacking("n1", 4 * MEBIBYTE);
         assertThat(nodes.order("third", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
                         .message())
                 .contains("disk is too full");

@@ -160,9 +160,9 @@ class ITSmallDisk {
                 .returns(Phase.READY, VolumeCopy::phase);
 
         fillDisk("second");
-        awaitTrue("the snapshot gives way when nothing else is left", () -> !hasSnapshot());
-        Instant withinReserve = Instant.now();
+                Instant withinReserve = Instant.now();
         awaitTrue("a backup within the reserve", () -> hasBackupSince(withinReserve));
+        assertThat(hasSnapshot()).as("the claim keeps its newest snapshot").isTrue();
         assertThat(kubectl.json("get", "pod/db").at("/status/phase").asText()).isEqualTo("Running");
         assertThat(troupe.run("volume", "list")).containsPattern("default +data .* btrfs");
     }

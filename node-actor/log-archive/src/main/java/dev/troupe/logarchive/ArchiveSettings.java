@@ -37,12 +37,12 @@ public record ArchiveSettings(
         return (long) (disk.bytes() * percent / 100);
     }
 
-    /** How many more bytes may be used; negative for those that must be freed. Images often share the file system. */
+    /** How many more bytes may be used. Images often share the file system. */
     long room(DiskSpace disk) {
-        return lacksInodes(disk) ? -disk.bytes() : disk.availableBytes() - storage.reserveBytes(disk.bytes(), true);
+        return lacksInodes(disk) ? 0 : Math.max(0, disk.availableBytes() - storage.reserveBytes(disk.bytes(), true));
     }
 
-    boolean lacksInodes(DiskSpace disk) {
+    private boolean lacksInodes(DiskSpace disk) {
         return disk.inodes() > 0 && disk.freeInodes() < storage.reserveInodes(disk.inodes());
     }
 

@@ -82,7 +82,7 @@ final class Keeper {
         }
     }
 
-    private long keptBytes() {
+    long keptBytes() {
         return files.pods.values().stream()
                 .flatMap(pod -> pod.segments.stream())
                 .mapToLong(Segment::bytes)

@@ -1,5 +1,7 @@
 package dev.troupe.logarchive;
 
+import java.nio.file.Path;
+import dev.troupe.host.file.Reclaimer;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -69,22 +71,30 @@ public final class LogArchive implements LogStore, AutoCloseable {
 
     /** Begins to work in the background. Logs give way for the disk's reserve only when the budget says so. */
     public void start(ChangeFeed feed, InstantSource clock, DiskBudget budget) {
-        var _ = thread.scheduleWithFixedDelay(() -> work(feed, clock, _ -> false), 0, 1, TimeUnit.SECONDS);
-        DiskBudget own = budget.forFolder(files.root(), 0);
-        budget.setReclaimer(Expendable.KEPT_LOGS, _ -> {
-            boolean lacksBytes = !own.hasRoom(0);
-            Predicate<DiskSpace> givesWay = disk -> lacksBytes || settings.lacksInodes(disk);
-            CompletableFuture.runAsync(() -> work(feed, clock, givesWay), thread)
-                    .join();
-            return Outcome.DONE;
+        var _ = thread.scheduleWithFixedDelay(() -> work(feed, clock, 0), 0, 1, TimeUnit.SECONDS);
+        var _ = budget.forFolder(files.root(), 0);
+        budget.setReclaimer(Expendable.KEPT_LOGS, new Reclaimer() {
+            @Override
+            public Outcome reclaim(Lack lack) throws IOException {
+                long bytes = lack.bytesOn(files.root());
+                CompletableFuture.runAsync(() -> work(feed, clock, bytes), thread).join();
+                return Outcome.DONE;
+            }
+
+            @Override
+            public long expendableBytes(Path folder) throws IOException {
+                if (!DiskBudget.isSameDisk(folder, files.root())) {
+                    return 0;
+                }
+                return CompletableFuture.supplyAsync(keeper::keptBytes, thread).join();
+            }
         });
     }
 
-    private void work(ChangeFeed feed, InstantSource clock, Predicate<DiskSpace> givesWay) {
+    private void work(ChangeFeed feed, InstantSource clock, long bytesToFree) {
         try {
             open(feed, clock);
-            DiskSpace disk = FileSystems.space(files.root());
-            round(disk, givesWay.test(disk));
+            round(FileSystems.space(files.root()), bytesToFree);
         } catch (IOException | RuntimeException e) {
             FAILURES.warn("keep logs in", files.root(), e);
         }
@@ -111,8 +121,8 @@ public final class LogArchive implements LogStore, AutoCloseable {
         pod.ownedAs(object.header());
     }
 
-    /** @param givesWay whether logs are deleted while the reserve is not free */
-    void round(DiskSpace disk, boolean givesWay) throws IOException {
+    /** @param bytesToFree how much of the kept logs is deleted for the disk's reserve; nothing unless it is positive */
+    void round(DiskSpace disk, long bytesToFree) throws IOException {
         long now = running().now();
         List<KeptPod> pods = List.copyOf(files.pods.values());
         for (KeptPod pod : pods) {
@@ -120,8 +130,7 @@ public final class LogArchive implements LogStore, AutoCloseable {
                 refresh(pod);
             }
         }
-        long room = settings.room(disk);
-        keeper.round(disk, givesWay ? room : Math.max(0, room), now);
+        keeper.round(disk, bytesToFree > 0 ? -bytesToFree : settings.room(disk), now);
         for (KeptPod pod : pods) {
             if (files.pods.containsKey(pod.uid)) {
                 pod.save(files.root());

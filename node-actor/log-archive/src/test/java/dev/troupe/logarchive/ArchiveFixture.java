@@ -114,7 +114,7 @@ final class ArchiveFixture implements AutoCloseable {
     /** Works until nothing waits. */
     void settle(DiskSpace disk) throws IOException {
         do {
-            archive.round(disk, false);
+            archive.round(disk, 0);
         } while (!new ArchiveFiles(paths).waiting().isEmpty());
     }
 

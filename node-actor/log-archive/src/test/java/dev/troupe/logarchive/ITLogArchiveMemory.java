@@ -35,7 +35,7 @@ final class ITLogArchiveMemory {
 
             long before = OwnHeap.liveBytes();
             try (LogArchive second = node.opened()) {
-                second.round(ArchiveFixture.ROOMY, false);
+                second.round(ArchiveFixture.ROOMY, 0);
                 long kept = OwnHeap.liveBytes() - before;
                 System.out.printf("%d pods with %d files each: %d KiB of heap%n", PODS, FILES, kept / 1024);
                 assertThat(kept).isBetween(1L, 20L << 20);

@@ -294,16 +294,17 @@ final class LogArchiveTest {
     }
 
     @Test
-    void givesWayBeforeTheThresholdsOfEvictionAreMet() throws IOException {
+    void givesWayWhenTheBudgetAsksForItsBytes() throws IOException {
         for (DiskSpace nearlyFull : List.of(
                 new DiskSpace(100L << 30, 16L << 30, 1000, 900), new DiskSpace(100L << 30, 90L << 30, 1000, 60))) {
             removed("a", line(1, "kept"));
             node.settle(ROOMY);
+            node.settle(nearlyFull);
             removed("b", line(2, "waiting"));
             assertThat(node.compressed()).isNotEmpty();
             assertThat(LogHandover.waiting(node.paths.logs())).isNotEmptyDirectory();
 
-            node.archive.round(nearlyFull, true);
+            node.archive.round(nearlyFull, 1L << 30);
 
             assertThat(node.compressed()).isEmpty();
             assertThat(LogHandover.waiting(node.paths.logs())).isEmptyDirectory();

@@ -149,6 +149,21 @@ public final class SparseFile implements VolumeBlocks {
         }
     }
 
+    /** Receives where a file's data lies. */
+    public interface ExtentVisitor {
+        /** @param address in bytes, on the file system's device */
+        void visit(long address, long bytes, boolean isShared);
+    }
+
+    /** Returns false if the file system does not tell where files lie. */
+    public boolean visitExtents(ExtentVisitor visitor) {
+        try (Arena arena = Arena.ofConfined()) {
+            Extents extents = new Extents(descriptor.number(), arena);
+            extents.visitAll(visitor);
+            return !extents.hasFailed;
+        }
+    }
+
     private static void mark(BitSet blocks, long start, long end) {
         if (start < end) {
             blocks.set(Math.toIntExact(start / BLOCK_BYTES), Math.toIntExact(Math.ceilDiv(end, BLOCK_BYTES)));
@@ -189,6 +204,16 @@ public final class SparseFile implements VolumeBlocks {
                 }
             }
             return new Extent(Long.MAX_VALUE, HOLE);
+        }
+
+        void visitAll(ExtentVisitor visitor) {
+            long offset = 0;
+            for (; index < count || readFrom(offset); index++) {
+                long entry = MAP_BYTES + (long) index * EXTENT_BYTES;
+                long bytes = map.get(JAVA_LONG, entry + 16);
+                visitor.visit(map.get(JAVA_LONG, entry + 8), bytes, (map.get(JAVA_INT, entry + 40) & SHARED) != 0);
+                offset = map.get(JAVA_LONG, entry) + bytes;
+            }
         }
 
         private boolean readFrom(long offset) {

@@ -104,7 +104,7 @@ public final class CopyPool {
         return budget;
     }
 
-    /** @throws IOException if so many further bytes would take the disk's reserve, although unused images have given way */
+    /** @throws IOException if so many further bytes would take the disk's reserve, although unused pulled images were deleted */
     public void requireRoom(long bytes) throws IOException {
         budget.requireRoom(bytes);
     }

@@ -1,5 +1,9 @@
 package dev.troupe.storage.copies;
 
+import dev.troupe.storage.copies.plan.CopyEviction.Saving;
+import java.util.function.Function;
+import dev.troupe.host.file.Reclaimer;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
@@ -175,14 +179,59 @@ public final class NodeCopies {
     public void offerRoom() {
         offer(Expendable.CACHES, this::dropCache);
         offer(Expendable.TRANSFERS, this::giveUpTransfers);
-        offer(Expendable.STANDBY_COPIES, this::giveUpStandbyCopies);
         offer(Expendable.BACKUPS_OUTSIDE_POOL, () -> giveUpVersions(Expendable.BACKUPS_OUTSIDE_POOL));
-        offer(Expendable.SCHEDULED_SNAPSHOTS, this::giveUpScheduledSnapshots);
         offer(Expendable.BACKUPS_IN_POOL, () -> {
             if (node.pool().budget().isBelowFloor()) { // the earlier steps may have made room
                 giveUpVersions(Expendable.BACKUPS_IN_POOL);
             }
         });
+        DiskBudget budget = node.pool().budget();
+        budget.setReclaimer(Expendable.STANDBY_COPIES, new StoredCopies(CopyEviction::renewableStandbys, this::giveUpStandby));
+        budget.setReclaimer(Expendable.SCHEDULED_SNAPSHOTS, new StoredCopies(CopyEviction::expendableSnapshots, this::giveUp));
+    }
+
+    private interface GroupDeletion {
+        void run(List<VolumeCopy> group) throws IOException;
+    }
+
+    /** One kind of complete copies. Only those that free room are deleted. */
+    private final class StoredCopies implements Reclaimer {
+        private final Function<List<VolumeCopy>, List<List<VolumeCopy>>> selection;
+        private final GroupDeletion deletion;
+
+        StoredCopies(Function<List<VolumeCopy>, List<List<VolumeCopy>>> selection, GroupDeletion deletion) {
+            this.selection = selection;
+            this.deletion = deletion;
+        }
+
+        @Override
+        public long expendableBytes(Path folder) throws IOException {
+            return DiskBudget.isSameDisk(folder, node.places().copies()) ? CopyEviction.bytes(savings()) : 0;
+        }
+
+        @Override
+        public Outcome reclaim(Lack lack) throws IOException {
+            tidying.lock();
+            try {
+                for (Saving saving : savings()) {
+                    if (lack.bytesOn(node.places().copies()) <= 0) {
+                        break;
+                    }
+                    deletion.run(saving.group());
+                    releaseSpace();
+                }
+                return Outcome.DONE;
+            } finally {
+                tidying.unlock();
+            }
+        }
+
+        private List<Saving> savings() throws IOException {
+            List<List<VolumeCopy>> groups = selection.apply(node.copies()).stream()
+                    .filter(NodeCopies.this::canDelete)
+                    .toList();
+            return new CopySavings(node.places(), node.pool(), files).of(groups);
+        }
     }
 
     private void offer(Expendable kind, Deletion deletion) {
@@ -221,19 +270,10 @@ public final class NodeCopies {
         }
     }
 
-    private void giveUpStandbyCopies() throws IOException {
-        for (List<VolumeCopy> group : CopyAgenda.groups(node.copies())) {
-            if (CopyEviction.isRenewable(group)
-                    && canDelete(group)
-                    && !node.pool().hasRoom(0)
-                    && reserve(group)) {
-                giveUpStandby(group);
-                releaseSpace();
-            }
-        }
-    }
-
     private void giveUpStandby(List<VolumeCopy> group) {
+        if (!reserve(group)) {
+            return;
+        }
         try {
             receiver.requireSource(group, new CopyAttempt(node, files, receiver, group));
             giveUp(group);
@@ -244,20 +284,6 @@ public final class NodeCopies {
                     Failures.text(e));
         } finally {
             ended(group, null);
-        }
-    }
-
-    private void giveUpScheduledSnapshots() throws IOException {
-        List<VolumeCopy> copies = new ArrayList<>(node.copies());
-        while (!node.pool().hasRoom(0)) {
-            List<VolumeCopy> group = CopyEviction.oldestScheduledSnapshots(copies);
-            if (!copies.removeAll(group)) {
-                return;
-            }
-            if (canDelete(group)) {
-                giveUp(group);
-                releaseSpace();
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.host.file;
 
+import java.util.ArrayList;
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Need;
@@ -62,6 +63,16 @@ public final class DiskBudget {
         return new DiskBudget(other, raised, reclaimers, budgets);
     }
 
+    /** Keeps a reserve on the disk of that folder too, unless it has one. */
+    public void include(Path other) throws IOException {
+        for (DiskBudget budget : budgets) {
+            if (isSameDisk(budget.folder, other)) {
+                return;
+            }
+        }
+        var _ = forFolder(other, 0);
+    }
+
     /** How many bytes must stay free. */
     public long reserveBytes() throws IOException {
         long size = diskBytes(folder);
@@ -84,15 +95,14 @@ public final class DiskBudget {
     /** Returns the {@link #spareBytes} plus the bytes that can be reclaimed to make room for a copy. */
     public long obtainableBytes() throws IOException {
         long bytes = spareBytes();
-        for (Expendable kind : ReclaimOrder.steps(Need.COPY)) {
-            Reclaimer reclaimer = reclaimers.get(kind);
-            bytes += reclaimer == null ? 0 : reclaimer.expendableBytes(folder);
+        for (Expendable kind : ReclaimOrder.reclaimable(Need.COPY)) {
+            bytes += expendableBytes(kind);
         }
         return bytes;
     }
 
     /**
-     * Lets unused images give way for so many further bytes, if that is necessary.
+     * Deletes unused pulled images to make room for so many further bytes, if that is necessary.
      *
      * @throws IOException if they would still take from the reserve
      */
@@ -100,7 +110,7 @@ public final class DiskBudget {
         if (hasRoom(bytes)) {
             return;
         }
-        giveWay(new Demand(Need.COPY, List.of(this), bytes));
+        var _ = deleteReclaimable(new Demand(Need.COPY, List.of(this), bytes));
         if (!hasRoom(bytes)) {
             throw tooFull(reserveBytes(), bytes);
         }
@@ -146,19 +156,84 @@ public final class DiskBudget {
         return !budgets.stream().allMatch(DiskBudget::isReserveFree);
     }
 
-    /** Lets data give way in the {@link ReclaimOrder}. Returns whether that has turned a lack of room into room. */
-    public boolean reclaim(Need need) {
-        boolean hasLacked = lacksRoom();
-        boolean isAboutToFill = budgets.stream().anyMatch(DiskBudget::isBelowFloor);
-        giveWay(new Demand(isAboutToFill ? Need.FLOOR : need, budgets, 0));
-        return hasLacked && !lacksRoom();
+    /** The most bytes that any budget of this node lacks of its reserve; 0 if all have room. */
+    public long lackingBytes() throws IOException {
+        long bytes = 0;
+        for (DiskBudget budget : budgets) {
+            bytes = Math.max(bytes, -budget.spareBytes());
+        }
+        return bytes;
     }
 
-    private void giveWay(Demand demand) {
-        for (Expendable kind : ReclaimOrder.steps(demand.need())) {
+    /** Deletes the data that the node can fetch or make again. Returns {@link Outcome#PENDING} if later steps must wait for that. */
+    public Outcome deleteReclaimable(Need need) {
+        return deleteReclaimable(new Demand(raisedAtFloor(need), budgets, 0));
+    }
+
+    private Outcome deleteReclaimable(Demand demand) {
+        for (Expendable kind : ReclaimOrder.reclaimable(demand.need())) {
             if (!ReclaimOrder.goesOn(demand.need(), step(kind, demand))) {
+                return Outcome.PENDING;
+            }
+        }
+        return Outcome.DONE;
+    }
+
+    private Need raisedAtFloor(Need need) {
+        return budgets.stream().anyMatch(DiskBudget::isBelowFloor) ? Need.FLOOR : need;
+    }
+
+    /** Whether {@link #deleteIrreplaceable} would free a reserve that is not free now. */
+    public boolean canFreeReserve() throws IOException {
+        return !freedBy(ReclaimOrder.IRREPLACEABLE).isEmpty();
+    }
+
+    /**
+     * Deletes irreplaceable data, but only on the disks whose reserve becomes free by that. A step may free less than it has
+     * promised, so the remaining ones are estimated again before each.
+     */
+    public void deleteIrreplaceable(Need need) throws IOException {
+        List<Expendable> kinds = ReclaimOrder.IRREPLACEABLE;
+        for (int next = 0; next < kinds.size(); next++) {
+            Demand demand = new Demand(raisedAtFloor(need), freedBy(kinds.subList(next, kinds.size())), 0);
+            if (demand.budgets().isEmpty() || !ReclaimOrder.goesOn(demand.need(), step(kinds.get(next), demand))) {
                 return;
             }
+        }
+    }
+
+    /** The budgets that lack room, and would have it without these kinds of data. */
+    private List<DiskBudget> freedBy(List<Expendable> kinds) throws IOException {
+        List<DiskBudget> freed = new ArrayList<>();
+        for (DiskBudget budget : budgets) {
+            if (budget.isFreedBy(kinds)) {
+                freed.add(budget);
+            }
+        }
+        return freed;
+    }
+
+    private boolean isFreedBy(List<Expendable> kinds) throws IOException {
+        long lack = -spareBytes();
+        if (lack <= 0) {
+            return false;
+        }
+        for (Expendable kind : kinds) {
+            lack -= expendableBytes(kind);
+            if (lack <= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long expendableBytes(Expendable kind) {
+        Reclaimer reclaimer = reclaimers.get(kind);
+        try {
+            return reclaimer == null ? 0 : reclaimer.expendableBytes(folder);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot measure the space of {} on the disk of {}: {}", kind, folder, Failures.text(e));
+            return 0;
         }
     }
 

@@ -4,10 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The order in which a node's own data gives way on a full disk (ADR 119): what can be had again goes first. What is not listed
- * never gives way, such as volumes, the snapshots that users have taken, pushed and pinned images, and the week of usage.
+ * The order in which a node's own data is deleted on a full disk (ADR 140). Reclaimable data goes first, and irreplaceable data only
+ * after the pods above their request. What is not listed is never deleted, such as volumes, the snapshots that users have taken,
+ * pushed and pinned images, and the week of usage.
  */
 public final class ReclaimOrder {
+    /** The data whose deletion is a loss, in its order. */
+    public static final List<Expendable> IRREPLACEABLE = List.of(
+            Expendable.STANDBY_COPIES, Expendable.LOADED_IMAGES, Expendable.KEPT_LOGS, Expendable.SCHEDULED_SNAPSHOTS);
+
     private ReclaimOrder() {}
 
     /** Why room is needed, from the mildest cause to the worst. */
@@ -39,16 +44,16 @@ public final class ReclaimOrder {
         PULLED_IMAGES(Need.COPY),
         /** Incomplete copies, and the versions that only shorten the next transfer. */
         TRANSFERS(Need.RESERVE),
-        /** Unused images that somebody must load again. */
-        LOADED_IMAGES(Need.COPY),
-        /** Only those whose source proves that it has the volume. */
-        STANDBY_COPIES(Need.RESERVE),
         /** The full copies that running backups read. */
         BACKUPS_OUTSIDE_POOL(Need.RESERVE),
-        KEPT_LOGS(Need.RESERVE),
-        SCHEDULED_SNAPSHOTS(Need.RESERVE),
         /** The snapshots that running backups read. They take only what pods overwrite meanwhile. */
-        BACKUPS_IN_POOL(Need.FLOOR);
+        BACKUPS_IN_POOL(Need.FLOOR),
+        /** Only those whose source proves that it has the volume. That shows only in the attempt, so nothing is lost before it. */
+        STANDBY_COPIES(Need.RESERVE),
+        /** Unused images that somebody must load again. */
+        LOADED_IMAGES(Need.RESERVE),
+        KEPT_LOGS(Need.RESERVE),
+        SCHEDULED_SNAPSHOTS(Need.RESERVE);
 
         private final Need mildestNeed;
 
@@ -65,10 +70,10 @@ public final class ReclaimOrder {
         PENDING
     }
 
-    /** What gives way for a need, in its order. */
-    public static List<Expendable> steps(Need need) {
+    /** The data that the node can fetch or make again, and deletes for this need, in its order. */
+    public static List<Expendable> reclaimable(Need need) {
         return Stream.of(Expendable.values())
-                .filter(kind -> need.isAtLeast(kind.mildestNeed))
+                .filter(kind -> !IRREPLACEABLE.contains(kind) && need.isAtLeast(kind.mildestNeed))
                 .toList();
     }
 

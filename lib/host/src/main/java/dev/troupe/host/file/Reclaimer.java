@@ -17,7 +17,7 @@ public interface Reclaimer {
     /** It is called also if its own disk lacks no bytes, and then deletes nothing unless inodes are scarce. */
     ReclaimOrder.Outcome reclaim(Lack lack) throws IOException;
 
-    /** The bytes that it could free at least on the disk of this folder. Only what gives way for a copy has to know that. */
+    /** The bytes that it could free at least on the disk of this folder. Irreplaceable data is deleted only if these suffice. */
     default long expendableBytes(Path folder) throws IOException {
         return 0;
     }

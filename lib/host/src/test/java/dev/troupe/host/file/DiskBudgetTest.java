@@ -20,6 +20,7 @@ class DiskBudgetTest {
     Path folder;
 
     private final AtomicLong reserve = new AtomicLong();
+    private final List<Expendable> deleted = new ArrayList<>();
 
     @Test
     void countsTheBytesToBeWrittenInAFolderThatDoesNotExistYet() throws IOException {
@@ -44,35 +45,69 @@ class DiskBudgetTest {
         budget.setReclaimer(Expendable.PULLED_IMAGES, _ -> {
             throw new IllegalStateException("broken");
         });
-        assertThat(budget.reclaim(Need.SHORTAGE)).isFalse();
-        budget.setReclaimer(Expendable.KEPT_LOGS, _ -> makeRoom());
-        assertThat(budget.reclaim(Need.RESERVE)).isFalse();
-        assertThat(budget.reclaim(Need.SHORTAGE)).isTrue();
-        assertThat(budget.reclaim(Need.SHORTAGE)).isFalse();
+        budget.setReclaimer(Expendable.TRANSFERS, _ -> makeRoom());
+        assertThat(budget.deleteReclaimable(Need.RESERVE)).isEqualTo(Outcome.PENDING);
+        assertThat(budget.lacksRoom()).isTrue();
+        assertThat(budget.deleteReclaimable(Need.SHORTAGE)).isEqualTo(Outcome.DONE);
+        assertThat(budget.lacksRoom()).isFalse();
     }
 
     @Test
-    void whatCanBeHadAgainGoesFirstAndACopyTakesOnlyImages() {
-        assertThat(ReclaimOrder.steps(Need.FLOOR))
+    void reclaimableDataGoesFirstAndACopyTakesOnlyPulledImages() {
+        assertThat(ReclaimOrder.reclaimable(Need.FLOOR))
                 .containsExactly(
                         Expendable.CACHES,
                         Expendable.PULLED_IMAGES,
                         Expendable.TRANSFERS,
-                        Expendable.LOADED_IMAGES,
-                        Expendable.STANDBY_COPIES,
                         Expendable.BACKUPS_OUTSIDE_POOL,
-                        Expendable.KEPT_LOGS,
-                        Expendable.SCHEDULED_SNAPSHOTS,
                         Expendable.BACKUPS_IN_POOL);
-        assertThat(ReclaimOrder.steps(Need.SHORTAGE)).doesNotContain(Expendable.BACKUPS_IN_POOL);
-        assertThat(ReclaimOrder.steps(Need.COPY)).containsExactly(Expendable.PULLED_IMAGES, Expendable.LOADED_IMAGES);
+        assertThat(ReclaimOrder.reclaimable(Need.SHORTAGE)).doesNotContain(Expendable.BACKUPS_IN_POOL);
+        assertThat(ReclaimOrder.reclaimable(Need.COPY)).containsExactly(Expendable.PULLED_IMAGES);
+    }
+
+    /** Offers irreplaceable data whose deletion is recorded, and frees nothing. */
+    private void offer(DiskBudget budget, Expendable kind, long promisedBytes) {
+        budget.setReclaimer(kind, new Reclaimer() {
+            @Override
+            public Outcome reclaim(Lack lack) {
+                deleted.add(kind);
+                return Outcome.DONE;
+            }
+
+            @Override
+            public long expendableBytes(Path disk) {
+                return promisedBytes;
+            }
+        });
+    }
+
+    @Test
+    void irreplaceableDataGoesOnlyWhileWhatIsLeftWouldFreeTheReserve() throws IOException {
+        DiskBudget budget = full();
+        offer(budget, Expendable.SCHEDULED_SNAPSHOTS, reserve.get() / 3 * 2);
+        assertThat(budget.canFreeReserve()).isFalse();
+        budget.deleteIrreplaceable(Need.FLOOR);
+        assertThat(deleted).isEmpty();
+
+        offer(budget, Expendable.STANDBY_COPIES, reserve.get() / 3 * 2);
+        assertThat(budget.canFreeReserve()).isTrue();
+        budget.deleteIrreplaceable(Need.FLOOR);
+        assertThat(deleted).containsExactly(Expendable.STANDBY_COPIES);
+    }
+
+    @Test
+    void roomForACopyOrDumpCostsNoIrreplaceableData() {
+        DiskBudget budget = full();
+        ReclaimOrder.IRREPLACEABLE.forEach(kind -> offer(budget, kind, reserve.get()));
+        assertThatIOException().isThrownBy(() -> budget.requireRoom(1));
+        assertThat(deleted).isEmpty();
     }
 
     @Test
     void aCopyGetsItsRoomFromImagesAtOnce() throws IOException {
         DiskBudget budget = full();
         DiskBudget copies = budget.forFolder(folder.resolve("copies"), 0);
-        budget.setReclaimer(Expendable.LOADED_IMAGES, _ -> makeRoom());
+        budget.setReclaimer(Expendable.PULLED_IMAGES, _ -> makeRoom());
         copies.requireRoom(1);
         assertThat(budget.lacksRoom()).isFalse();
     }
@@ -87,7 +122,7 @@ class DiskBudgetTest {
             lacks.add(lack.bytesOn(Path.of("/proc")) > 0);
             return Outcome.DONE;
         });
-        assertThat(budget.reclaim(Need.RESERVE)).isFalse();
+        assertThat(budget.deleteReclaimable(Need.RESERVE)).isEqualTo(Outcome.DONE);
         assertThat(lacks).containsExactly(true, false);
     }
 

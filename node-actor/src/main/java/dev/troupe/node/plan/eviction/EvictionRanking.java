@@ -103,6 +103,14 @@ public final class EvictionRanking {
                         Math.max(1, Math.min(longest, Pods.graceSeconds(candidate.pod())))));
     }
 
+    /** The bytes of the disk that these pods use above their requests. System-critical pods are never evicted, and do not count. */
+    public static long diskExcess(Collection<Candidate> candidates) {
+        return candidates.stream()
+                .filter(candidate -> !Pods.isCritical(candidate.pod()))
+                .mapToLong(candidate -> Math.max(0, candidate.usage() - request(candidate, DISK)))
+                .sum();
+    }
+
     private static long request(Candidate candidate, String resource) {
         return Quantities.podRequest(candidate.pod(), resource);
     }

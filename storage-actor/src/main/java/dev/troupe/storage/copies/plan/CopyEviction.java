@@ -1,5 +1,12 @@
 package dev.troupe.storage.copies.plan;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -9,22 +16,67 @@ import java.util.List;
 
 /** Decides which copies a node may delete when its disk is nearly full. */
 public final class CopyEviction {
+    private static final Comparator<VolumeCopy> BY_AGE = Comparator.comparing(copy -> copy.contentTime().orElse(Instant.MIN));
+
     private CopyEviction() {}
 
-    /** Returns the oldest group of scheduled snapshots that no revert reads; empty if none is left. */
-    public static List<VolumeCopy> oldestScheduledSnapshots(List<VolumeCopy> copiesOfNode) {
-        List<String> needed = copiesOfNode.stream()
+    /** A group of copies, and the bytes that its deletion frees. */
+    public record Saving(List<VolumeCopy> group, long bytes) {}
+
+    /**
+     * Returns the groups of scheduled snapshots that may be deleted, the oldest first. The newest one of each volume stays, and
+     * so does one that a revert reads.
+     */
+    public static List<List<VolumeCopy>> expendableSnapshots(List<VolumeCopy> copiesOfNode) {
+        Set<String> needed = copiesOfNode.stream()
                 .filter(copy -> copy.purpose() == Purpose.REVERT || !copy.isUnderstood())
                 .map(VolumeCopy::sourceCopy)
-                .toList();
+                .collect(Collectors.toCollection(HashSet::new));
         List<VolumeCopy> scheduled = copiesOfNode.stream()
                 .filter(copy -> copy.isExpendable() && copy.phase() == Phase.READY)
+                .sorted(BY_AGE)
                 .toList();
+        Map<String, String> newestOfVolume = new HashMap<>();
+        for (VolumeCopy copy : scheduled) {
+            if (!copy.isToBeDiscarded()) {
+                newestOfVolume.put(copy.volume(), copy.name());
+            }
+        }
+        needed.addAll(newestOfVolume.values());
         return CopyAgenda.groups(scheduled).stream()
                 .filter(group -> group.stream().noneMatch(copy -> needed.contains(copy.name())))
-                .min(Comparator.comparing(
-                        group -> group.getFirst().contentTime().orElse(Instant.MIN)))
-                .orElse(List.of());
+                .sorted(Comparator.comparing(List::getFirst, BY_AGE))
+                .toList();
+    }
+
+    /**
+     * Returns the order of deletion: the claims whose copies take the most room pay first, each with its oldest copies. A copy that
+     * frees nothing is deleted only on the way to a newer one that does, because it may hold that one's blocks.
+     */
+    public static List<Saving> order(List<Saving> oldestFirst) {
+        Map<List<String>, List<Saving>> byClaims = new LinkedHashMap<>();
+        for (Saving saving : oldestFirst) {
+            List<String> claims = saving.group().stream().map(VolumeCopy::claim).sorted().toList();
+            byClaims.computeIfAbsent(claims, _ -> new ArrayList<>()).add(saving);
+        }
+        for (List<Saving> ofClaims : byClaims.values()) {
+            while (!ofClaims.isEmpty() && ofClaims.getLast().bytes() == 0) {
+                ofClaims.removeLast();
+            }
+        }
+        return byClaims.values().stream()
+                .sorted(Comparator.comparingLong(CopyEviction::bytes).reversed())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    public static long bytes(List<Saving> savings) {
+        return savings.stream().mapToLong(Saving::bytes).sum();
+    }
+
+    /** Returns the groups of standby copies that may be deleted. */
+    public static List<List<VolumeCopy>> renewableStandbys(List<VolumeCopy> copiesOfNode) {
+        return CopyAgenda.groups(copiesOfNode).stream().filter(CopyEviction::isRenewable).toList();
     }
 
     /** Whether these are standby copies that their source could fill again. */

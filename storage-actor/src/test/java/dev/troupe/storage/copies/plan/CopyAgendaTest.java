@@ -50,11 +50,12 @@ class CopyAgendaTest {
         List<VolumeCopy> copies = copies("Ready");
         ObjectNode tree = (ObjectNode) copies.getFirst().tree();
         tree.withObject("/spec").put("expendable", true);
-        assertThat(CopyEviction.oldestScheduledSnapshots(copies)).isEqualTo(copies);
+        List<VolumeCopy> withNewer = List.of(copies.getFirst(), CopyEvictionTest.snapshot("", 2));
+        assertThat(CopyEviction.expendableSnapshots(withNewer)).containsExactly(copies);
 
         tree.withObject("/" + part).put(field, "Later");
         assertThat(agenda.begin(copies, NOW)).isEmpty();
-        assertThat(CopyEviction.oldestScheduledSnapshots(copies)).isEmpty();
+        assertThat(CopyEviction.expendableSnapshots(withNewer)).isEmpty();
         assertThat(copies.getFirst().unknownValue())
                 .hasValue("this version of Troupe does not know the value \"Later\" of " + part + "." + field);
     }

@@ -85,9 +85,9 @@ final class CopyRunner {
 
     /** Scheduled snapshots go first, and then standby copies whose source answers. */
     private CompletionStage<?> giveWay() {
-        List<VolumeCopy> oldest = CopyEviction.oldestScheduledSnapshots(node.copies());
-        if (!oldest.isEmpty()) {
-            return giveUp(oldest);
+        List<List<VolumeCopy>> snapshots = CopyEviction.expendableSnapshots(node.copies());
+        if (!snapshots.isEmpty()) {
+            return giveUp(snapshots.getFirst());
         }
         for (List<VolumeCopy> group : CopyAgenda.groups(node.copies())) {
             if (CopyEviction.isRenewable(group) && agenda.reserve(group)) {
