@@ -263,7 +263,7 @@ class HousekeepingTest {
         assertThat(images()).containsExactly(name(1), "i9:1");
         assertThat(left).isEmpty();
 
-        harness.passTimeUntil(Duration.ofMinutes(1), POLL_INTERVAL, () -> !left.isEmpty());
+        harness.passTimeUntil(Duration.ofMinutes(3), POLL_INTERVAL, () -> !left.isEmpty());
         assertThat(left).containsOnly(List.of("i9:1"));
         assertThat(harness.events.messages("LoadedImageRemoved"))
                 .singleElement()

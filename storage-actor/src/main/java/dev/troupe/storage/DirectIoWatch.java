@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns the claims of volumes whose loop devices cannot have direct I/O (ADR 136). Its check also turns that on for the devices
- * that an older release has left running.
+ * Protects the writes of running volumes against a full disk, also of those that an older release has left running, and warns the
+ * claims of volumes for which that is not possible (ADR 136).
  */
 final class DirectIoWatch {
     private static final FailureLog FAILURES =
@@ -33,7 +33,7 @@ final class DirectIoWatch {
         this.objects = objects;
     }
 
-    /** For a volume that has a new device, or none any more. */
+    /** For a volume that has a new device or size, or no device any more. */
     void forget(String name) {
         due.remove(name);
     }
@@ -45,7 +45,7 @@ final class DirectIoWatch {
             return;
         }
         try {
-            store.useDirectIo(name).ifPresent(warning -> warnClaim(volume, warning));
+            store.protectWrites(name).ifPresent(warning -> warnClaim(volume, warning));
             due.put(name, now.plus(REPETITION));
         } catch (IOException | VolumeFailure e) {
             FAILURES.warn("check the direct I/O of volume", name, e);

@@ -123,6 +123,7 @@ final class LocalVolumeStore {
             return switch (volume.limit()) {
                 case NONE -> new Opened(create(folders.resolve(name)), false);
                 case FILE_SYSTEM -> mount(image, mountPoint(name), volume);
+                case UNKNOWN -> throw new IllegalStateException("a volume with an unknown size limit must be left alone");
             };
         }
     }
@@ -257,15 +258,31 @@ final class LocalVolumeStore {
         }
     }
 
-    /** Turns on direct I/O for the devices of a volume and of its pool. Returns a warning for users if one cannot have it. */
-    Optional<String> useDirectIo(String name) throws IOException {
+    /** Keeps a full disk from losing confirmed writes to a volume. Returns a warning for users if that is not possible. */
+    Optional<String> protectWrites(String name) throws IOException {
         Path image = images.find(name);
         if (!Files.isRegularFile(image)) {
             return Optional.empty();
         }
-        Optional<String> warning = files.useDirectIo(image);
-        Optional<Path> poolFile = pool.fileAround(image);
-        return warning.isEmpty() && poolFile.isPresent() ? files.useDirectIo(poolFile.get()) : warning;
+        if (!files.enforceWholeWrites(image) && !reserve(image)) {
+            return Optional.of(lossWarning(image));
+        }
+        Path poolFile = pool.fileAround(image).orElse(null);
+        if (poolFile != null && !files.enforceWholeWrites(poolFile)) {
+            return Optional.of(lossWarning(poolFile));
+        }
+        return Optional.empty();
+    }
+
+    /** A reservation never takes from the disk's reserve. */
+    private boolean reserve(Path image) throws IOException {
+        long missing = Files.size(image) - files.usedBytes(image);
+        return (missing <= 0 || pool.hasRoom(missing)) && files.reserve(image);
+    }
+
+    private static String lossWarning(Path file) {
+        return "a full disk can lose confirmed writes to " + file + ", because it has no direct I/O, and its space cannot be reserved."
+                + " Keep room on the disk, and see docs/reference/local-volumes.md#direct-io-and-sectors";
     }
 
     boolean isUsed(String name) throws IOException {

@@ -211,6 +211,7 @@ final class LocalVolumeUpkeep {
     Path open(VolumeSpec.LocalVolume volume) throws IOException {
         boolean existed = store.exists(volume);
         LocalVolumeStore.Opened opened = store.open(volume);
+        var _ = store.protectWrites(volume.volume()); // the next round warns the claim
         directIo.forget(volume.volume());
         if (!existed) {
             report(volume.volume());
@@ -331,6 +332,7 @@ final class LocalVolumeUpkeep {
 
     private void enlarged(String name, JsonNode volume, JsonNode claim) {
         String capacity = capacity(volume, "spec");
+        directIo.forget(name);
         objects.expanded(claim, capacity);
         sizes.put(name, capacity);
         told.remove(name);

@@ -1,5 +1,11 @@
 package dev.troupe.storage;
 
+import dev.troupe.storage.adapter.CopyPrograms;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Random;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -75,6 +81,11 @@ class ITDirectIo {
         Path device =
                 Path.of("/sys/block").resolve(images.device(file).orElseThrow().getFileName());
         return new Device(number(device.resolve("queue/logical_block_size")), number(device.resolve("loop/dio")) == 1);
+    }
+
+    private int maxRequestKib(Path file) throws IOException {
+        Path device = images.device(file).orElseThrow().getFileName();
+        return number(Path.of("/sys/block").resolve(device).resolve("queue/max_sectors_kb"));
     }
 
     private static int number(Path file) throws IOException {
@@ -173,7 +184,8 @@ class ITDirectIo {
 
         assertThat(nodes.mount("n1", "a").resolve("rows")).hasContent("kept");
         assertThat(deviceOf(volumeFile())).isEqualTo(new Device(first, isDirect));
-        assertThat(warnings()).hasSize(isDirect ? 0 : 1);
+        assertThat(images.usedBytes(volumeFile()) >= Files.size(volumeFile())).isEqualTo(!isDirect);
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -183,7 +195,8 @@ class ITDirectIo {
         replaceDisk(4096);
         nodes.mount("n1", "a");
         assertThat(deviceOf(poolFile())).isEqualTo(new Device(512, false));
-        assertThat(warnings()).singleElement().asString().contains("btrfs.img", "refuses direct I/O");
+        assertThat(maxRequestKib(poolFile())).isEqualTo(4);
+        assertThat(warnings()).isEmpty();
 
         Path pool = new LocalVolumeFiles(folder.resolve("n1")).btrfsPool();
         Subprocess.output("btrfs", "filesystem", "label", pool.toString(), "troupe-4k");
@@ -191,12 +204,69 @@ class ITDirectIo {
 
         assertThat(nodes.mount("n1", "a").resolve("rows")).hasContent("kept");
         assertThat(deviceOf(poolFile())).isEqualTo(new Device(4096, true));
+        assertThat(maxRequestKib(poolFile())).isGreaterThan(4);
         assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, true));
     }
 
     @Test
-    void aBlockVolumeKeepsSmallSectorsAndItsClaimIsWarnedAgain() throws IOException {
-        start("ext4", 4096, VolumeForm.BLOCK, false);
+    void aBlockVolumeWithoutDirectIoTakesAllItsWritesOnAFullDisk() throws IOException {
+        Path device = start("ext4", 4096, VolumeForm.BLOCK, false);
+        assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, false));
+        fillDisk(0);
+
+        byte[] content = new byte[Math.toIntExact(Files.size(volumeFile()))];
+        new Random(1).nextBytes(content);
+        Files.write(device, content, WRITE, DSYNC);
+        assertThat(Arrays.mismatch(Files.readAllBytes(volumeFile()), content)).isEqualTo(-1);
+        assertThat(warnings()).isEmpty();
+    }
+
+    /** Leaves so many bytes of the node's disk free. */
+    private void fillDisk(long freeBytes) throws IOException {
+        Path disk = folder.resolve("n1");
+        long bytes = disk.toFile().getFreeSpace() - freeBytes;
+        // It ends with an error if it takes the last block.
+        Subprocess.run("fallocate", "--length", Long.toString(bytes), disk.resolve("filler").toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFullDiskLosesNoConfirmedFileOfAVolumeWithoutDirectIo(boolean isPooled) throws IOException {
+        start(isPooled ? "ext4" : "btrfs", 512, VolumeForm.FILE_SYSTEM, isPooled);
+        stopMachine();
+        if (isPooled) {
+            replaceDisk(4096);
+        }
+        Path volume = nodes.mount("n1", "a");
+        Path buffered = isPooled ? poolFile() : volumeFile();
+        assertThat(deviceOf(buffered).isDirect()).isFalse();
+        assertThat(maxRequestKib(buffered)).isEqualTo(4);
+        fillDisk(20L << 20);
+
+        List<byte[]> confirmed = new ArrayList<>();
+        Random random = new Random(1);
+        assertThatIOException().isThrownBy(() -> {
+            while (true) {
+                byte[] content = new byte[300_000];
+                random.nextBytes(content);
+                Files.write(volume.resolve("file-" + confirmed.size()), content, CREATE, WRITE, DSYNC);
+                confirmed.add(content);
+            }
+        });
+        assertThat(confirmed).hasSizeBetween(1, 150); // the disk was full before the volume
+        Files.delete(folder.resolve("n1/filler"));
+        CopyPrograms.flush(folder.resolve("n1"));
+        stopMachine();
+
+        Path again = nodes.mount("n1", "a");
+        for (int i = 0; i < confirmed.size(); i++) {
+            assertThat(again.resolve("file-" + i)).hasBinaryContent(confirmed.get(i));
+        }
+    }
+
+    @Test
+    void aBlockVolumeWhoseSpaceCannotBeReservedKeepsSmallSectorsAndItsClaimIsWarnedAgain() throws IOException {
+        start("btrfs", 512, VolumeForm.BLOCK, false);
 
         assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, false));
         assertThat(warnings()).singleElement().asString().contains("can lose confirmed writes", "volume-images/pv");
@@ -209,8 +279,9 @@ class ITDirectIo {
     void aFileWithTheChecksumsOfBtrfsGetsNoDirectIo() throws IOException {
         start("btrfs", 512, VolumeForm.FILE_SYSTEM, false);
 
-        assertThat(warnings()).singleElement().asString().contains("Btrfs outside the pool");
-        assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, false));
+        assertThat(deviceOf(volumeFile())).isEqualTo(new Device(4096, false));
+        assertThat(maxRequestKib(volumeFile())).isEqualTo(4);
+        assertThat(warnings()).isEmpty();
     }
 
     @Test

@@ -86,17 +86,14 @@ class ITDirectoryClass {
 
     @Test
     void anotherNamespaceGetsOnlyVolumesWithALimit() {
-        workspace.apply(claim("earlier", "standard", NO_LIMIT));
+        workspace.apply(claim("earlier", "directory", ""));
         workspace.apply(manifest("shop"));
         workspace.awaitTrue(() -> answerTo(claim("data", "directory", "")).contains(REFUSAL));
-        assertThat(answerTo(claim("data", "standard", NO_LIMIT))).contains(REFUSAL);
         assertThat(answerTo(claim("data", "null", "volume.beta.kubernetes.io/storage-class: directory")))
                 .contains(REFUSAL);
 
-        workspace.apply(claim("data", "standard", ""));
-        assertThat(kubectl.attempt(claim("data", "standard", NO_LIMIT), "apply", "-f", "-")
-                        .all())
-                .contains(REFUSAL);
+        assertThat(kubectl.attempt(claim("data", "standard", NO_LIMIT), "apply", "-f", "-").all())
+                .contains("only a StorageClass can switch the size limit off");
         workspace.apply(POD);
         workspace.awaitReady("user");
         assertThat(workspace.shell("user", "dd if=/dev/zero of=/files/large bs=1M count=16 2>&1; true"))

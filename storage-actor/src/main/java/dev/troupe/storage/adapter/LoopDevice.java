@@ -1,5 +1,7 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.host.process.Subprocess;
+import java.util.List;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.troupe.api.Failures;
@@ -120,6 +122,24 @@ record LoopDevice(String name, int descriptor) implements AutoCloseable {
         }
         Libc.check(result, "turn on direct I/O for " + path());
         return true;
+    }
+
+    /** A setting of its queue, such as {@code nr_requests}. */
+    String queue(String setting) throws IOException {
+        return Files.readString(queueFile(setting)).strip();
+    }
+
+    /** A device also works without the setting, for example in a container whose /sys is read-only. */
+    void setQueue(String setting, String value) throws IOException {
+        Path file = queueFile(setting);
+        Subprocess.Result result = Subprocess.run(List.of("tee", file.toString()), value, LoopImages.NO_LIMIT);
+        if (!result.ok()) {
+            LOG.debug("cannot set {} to {}: {}", file, value, result.said());
+        }
+    }
+
+    private Path queueFile(String setting) {
+        return Path.of("/sys/block", name, "queue", setting);
     }
 
     /** The kernel frees the device when its last user closes it. */

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 final class LoopDevices {
     private LoopDevices() {}
 
-    private interface Visitor {
+    interface Visitor {
         void visit(LoopDevice device) throws IOException;
     }
 
@@ -60,7 +60,7 @@ final class LoopDevices {
         forEachOf(image, LoopDevice::detach);
     }
 
-    private static void forEachOf(Path image, Visitor visitor) throws IOException {
+    static void forEachOf(Path image, Visitor visitor) throws IOException {
         Path file = image.toRealPath();
         forEach(shown -> Objects.equals(shown.getFileName(), file.getFileName()), device -> {
             if (device.has(file)) {

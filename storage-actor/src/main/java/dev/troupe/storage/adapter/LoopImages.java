@@ -17,8 +17,6 @@ import org.slf4j.LoggerFactory;
 
 /** Loop devices, and ext4 file systems on them, with the programs of util-linux and e2fsprogs. */
 public final class LoopImages implements VolumeImages {
-    private static final Logger LOG = LoggerFactory.getLogger(LoopImages.class);
-
     /** The exit code of blkid for a device without a file system or partitions. */
     static final int NOTHING_FOUND = 2;
 
@@ -76,7 +74,14 @@ public final class LoopImages implements VolumeImages {
             return SectorSize.SMALL;
         }
         // After the file's first reflink, XFS in newer kernels refuses direct I/O with small sectors.
-        return liesOn(image, "xfs") ? SectorSize.LARGE : SectorSize.neededOn(disk);
+        if (liesOn(image, "xfs") || WholeWrites.hasChecksums(image)) {
+            return SectorSize.LARGE;
+        }
+        if (ImagePaths.isInBtrfsPool(image)) {
+            return SectorSize.neededOn(disk);
+        }
+        // Large sectors get direct I/O, or else keep each request within one page.
+        return SectorSize.SMALL.allowsDirectIo(disk) ? SectorSize.SMALL : SectorSize.LARGE;
     }
 
     private static boolean liesOn(Path file, String type) throws IOException {
@@ -102,8 +107,10 @@ public final class LoopImages implements VolumeImages {
     static void mountFile(Path image, String type, String options, Path target) throws IOException {
         try (LoopDevice device = LoopDevices.attach(image, SectorSize.of(image, type))) {
             try {
-                var _ = useDirectIo(image, device);
-                runToEnd("mount", "-w", "-t", type, "-o", options, device.path().toString(), target.toString());
+                boolean needsReservation = !WholeWrites.enforce(image, device) && type.equals("ext4");
+                // Discarding would give the reserved space back.
+                String all = needsReservation && WholeWrites.canReserve(image) ? options + ",nodiscard" : options;
+                runToEnd("mount", "-w", "-t", type, "-o", all, device.path().toString(), target.toString());
             } finally {
                 device.detach();
             }
@@ -123,45 +130,24 @@ public final class LoopImages implements VolumeImages {
         setQueue(image, "scheduler", "mq-deadline");
     }
 
-    /** A device also works without the setting, for example in a container whose /sys is read-only. */
     private static void setQueue(Path image, String setting, String value) throws IOException {
-        for (Path device : LoopDevices.of(image)) {
-            String file = "/sys/block/" + device.getFileName() + "/queue/" + setting;
-            Subprocess.Result result = Subprocess.run(List.of("tee", file), value, NO_LIMIT);
-            if (!result.ok()) {
-                LOG.debug("cannot set {} to {}: {}", file, value, result.said());
-            }
+        LoopDevices.forEachOf(image, device -> device.setQueue(setting, value));
+    }
+
+    @Override
+    public boolean enforceWholeWrites(Path image) throws IOException {
+        Optional<LoopDevice> opened = LoopDevices.open(image);
+        if (opened.isEmpty()) {
+            return true;
+        }
+        try (LoopDevice device = opened.get()) {
+            return WholeWrites.enforce(image, device);
         }
     }
 
     @Override
-    public Optional<String> useDirectIo(Path image) throws IOException {
-        Optional<LoopDevice> opened = LoopDevices.open(image);
-        if (opened.isEmpty()) {
-            return Optional.empty();
-        }
-        try (LoopDevice device = opened.get()) {
-            return useDirectIo(image, device);
-        }
-    }
-
-    /**
-     * Some kernels confirm a buffered write of which a full disk has taken only a part. In a further cache, a commit would also wait
-     * behind all that was written before it.
-     */
-    private static Optional<String> useDirectIo(Path image, LoopDevice device) throws IOException {
-        String cause;
-        if (!ImagePaths.isInBtrfsPool(image) && liesOn(image, "btrfs")) {
-            cause = "it lies on Btrfs outside the pool, where direct I/O could damage its checksums";
-        } else if (device.useDirectIo()) {
-            return Optional.empty();
-        } else {
-            cause = "the kernel refuses direct I/O for it";
-        }
-        String warning = "a full disk can lose confirmed writes to " + image + ", because " + cause
-                + ". Keep room on the disk, and see docs/workloads/volumes.md#a-full-disk";
-        LOG.warn("{}", warning);
-        return Optional.of(warning);
+    public boolean reserve(Path image) throws IOException {
+        return WholeWrites.reserve(image);
     }
 
     @Override
@@ -272,7 +258,7 @@ public final class LoopImages implements VolumeImages {
     @Override
     public Path attach(Path image) throws IOException {
         try (LoopDevice device = LoopDevices.attach(image, SectorSize.SMALL)) {
-            var _ = useDirectIo(image, device);
+            var _ = WholeWrites.enforce(image, device);
             shortenQueue(image);
             return device.path();
         }

@@ -59,7 +59,7 @@ enum SectorSize {
     }
 
     /** It takes a trial, because the kernel's rule depends on its version and on the file system. */
-    private boolean allowsDirectIo(Path folder) throws IOException {
+    boolean allowsDirectIo(Path folder) throws IOException {
         Path probe = Files.createTempFile(folder, "sectors", ".probe");
         try {
             new LoopImages().resize(probe, PROBE_BYTES);

@@ -76,6 +76,9 @@ record BackupPlan(
     Optional<String> unknownValue() {
         List<VolumeCopy> all = new ArrayList<>(copies);
         for (BackupSubject member : group) {
+            if (member.local().unknownValue().isPresent()) {
+                return member.local().unknownValue();
+            }
             for (VolumeOperation operation : member.replacements()) {
                 if (operation.unknownValue().isPresent()) {
                     return operation.unknownValue();

@@ -79,7 +79,7 @@ final class FilledVolumes {
         }
         String name = target.key().name();
         if (source.form() != VolumeForm.DIRECTORY
-                && StorageNode.of(target).sizeLimit() == SizeLimit.NONE
+                && StorageNode.of(target).sizeLimit() != SizeLimit.FILE_SYSTEM
                 && !name.equals(source.node())) {
             return "the source is a file, and the node " + name + " lacks loop devices or e2fsprogs";
         }

@@ -96,18 +96,20 @@ final class VolumeProvisioner {
         if (found == null) {
             return failed(claim, "no node is allowed by the class");
         }
-        SizeLimit limit = sizeLimit(claim, node, found.sizeLimit());
+        if (found.sizeLimit() == SizeLimit.UNKNOWN) {
+            return writer.pending(claim, "Warning", "UnknownValue",
+                    "this version of Troupe does not know the value of " + SizeLimit.KEY + " on the node " + node);
+        }
+        SizeLimit limit = sizeLimit(claim, storageClass, node, found.sizeLimit());
         boolean isFile = limit == SizeLimit.FILE_SYSTEM || claim.mode().equals("Block");
         boolean isPooled = ScheduleSteps.wantsPool(claim.object(), isFile, objects);
         String hostname = found.labels().getOrDefault(StorageClass.HOSTNAME, node);
         return writer.provision(claim, NewVolume.local(claim, storageClass, hostname, limit, isPooled));
     }
 
-    /** As the claim or else its class asks, if its node can do that. A block device always has a size. */
-    private SizeLimit sizeLimit(Claim claim, String node, SizeLimit ofNode) {
-        SizeLimit asked = SizeLimit.find(claim.object().metadata().annotation(SizeLimit.KEY))
-                .or(() -> objects.classOf(claim.object())
-                        .flatMap(found -> SizeLimit.find(found.metadata().annotation(SizeLimit.KEY))))
+    /** As the class asks, unless the claim wants a limit, and if its node can do that. A block device always has a size. */
+    private SizeLimit sizeLimit(Claim claim, StorageClass storageClass, String node, SizeLimit ofNode) {
+        SizeLimit asked = SizeLimit.requested(claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit())
                 .orElse(ofNode);
         if (asked == SizeLimit.FILE_SYSTEM && ofNode == SizeLimit.NONE) {
             writer.warn(

@@ -109,7 +109,7 @@ public final class CopyPool {
         budget.requireRoom(bytes);
     }
 
-    boolean hasRoom(long bytes) throws IOException {
+    public boolean hasRoom(long bytes) throws IOException {
         return budget.hasRoom(bytes);
     }
 }

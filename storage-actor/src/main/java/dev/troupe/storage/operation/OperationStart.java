@@ -79,6 +79,10 @@ final class OperationStart {
 
     private NextStep decide() {
         for (LocalClaim needed : claims) {
+            Optional<String> unknown = needed.unknownValue();
+            if (unknown.isPresent()) {
+                return fail(unknown.get());
+            }
             Optional<VolumeOperation> owner = facts.owner(needed);
             if (owner.isPresent()) {
                 return await("waiting for the operation "

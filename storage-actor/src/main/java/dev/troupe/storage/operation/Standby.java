@@ -67,6 +67,10 @@ final class Standby {
         if (copies.isEmpty() && !claim.policy().asksFor(VolumePolicy.STANDBY)) {
             return NextStep.NOTHING;
         }
+        Optional<String> unknown = claim.unknownValue();
+        if (unknown.isPresent()) {
+            return new NextStep.Warn(claim.claim(), "UnknownValue", unknown.get());
+        }
         return new Standby(facts, claim).next();
     }
 

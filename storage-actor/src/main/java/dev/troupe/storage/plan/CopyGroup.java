@@ -41,6 +41,7 @@ public record CopyGroup(List<String> volumes, List<String> hostnames, Duration i
         TreeMap<String, Duration> members = new TreeMap<>();
         for (LocalClaim other : group.size() > 1 && isSupported(nodes) ? group : List.of(claim)) {
             if (VolumeHome.hostnames(other.volume().view()).equals(home)
+                    && other.unknownValue().isEmpty()
                     && (other.form() == VolumeForm.DIRECTORY) == (claim.form() == VolumeForm.DIRECTORY)
                     && !VolumeContent.of(other.volume().view()).equals(VolumeContent.NEW)) {
                 wanted.apply(other).ifPresent(interval -> members.put(other.volumeName(), interval));

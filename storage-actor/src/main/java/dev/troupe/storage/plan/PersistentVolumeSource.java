@@ -43,6 +43,11 @@ public final class PersistentVolumeSource {
         if (known == null) {
             throw unsupported(volume.path("spec"), COMMON);
         }
+        if (known instanceof VolumeSpec.LocalVolume) {
+            SizeLimit.unknownValue(volume).ifPresent(reason -> {
+                throw new ContentFailure(reason);
+            });
+        }
         return known;
     }
 

@@ -43,8 +43,11 @@ public interface VolumeImages {
     /** The block device that shows the file's content. Creates it if there is none, with sectors of 512 bytes. */
     Path attach(Path image) throws IOException;
 
-    /** Lets the file's block device bypass the cache, if it has one. Returns a warning for users if that is not possible. */
-    Optional<String> useDirectIo(Path image) throws IOException;
+    /** Keeps the file's block device, if it has one, from confirming a part of a write. Returns false if that is not possible. */
+    boolean enforceWholeWrites(Path image) throws IOException;
+
+    /** Allocates all space of a file, so that no write to it needs room. Returns false if its file system cannot guarantee that. */
+    boolean reserve(Path image) throws IOException;
 
     /** The block device that shows the file's content, if there is one. */
     Optional<Path> device(Path image) throws IOException;

@@ -113,12 +113,12 @@ class VolumeProvisionerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "none, file-system, Filesystem, none, 1",
-        "none, file-system, Block, file-system, 1",
+        "none, file-system, Filesystem, file-system, 2",
+        "none, file-system, Block, file-system, 2",
         "off, file-system, Filesystem, file-system, 2",
         "file-system, none, Filesystem, none, 2"
     })
-    void aClaimChoosesItsSizeLimitAndIsWarnedOfWhatItLacks(
+    void aClaimCannotSwitchItsSizeLimitOffAndIsWarnedOfWhatItLacks(
             String asked, String ofNode, String mode, String given, int warnings) {
         ResourceKey claim = claim("standard", ", \"volumeMode\": \"" + mode + "\"");
         ResourceKey volume = bindLocal(claim, asked, ofNode);

@@ -87,6 +87,17 @@ class ClaimedVolumeTest {
     }
 
     @Test
+    void aLocalVolumeWithAnUnknownSizeLimitIsNotMounted() {
+        ((ObjectNode) volume.path("spec")).remove("hostPath");
+        ObjectNode attributes =
+                volume.withObject("/spec/csi").put("driver", "local.troupe.dev").putObject("volumeAttributes");
+        assertThat(plan()).hasSize(1);
+
+        attributes.put("local.troupe.dev/size-limit", "quota");
+        assertThatThrownBy(this::plan).hasMessageContainingAll("the volume pv is left alone", "\"quota\"");
+    }
+
+    @Test
     void aClaimMustBeBound() {
         ((ObjectNode) claim.path("status")).put("phase", "Pending");
         assertRefused("PVC is not bound");

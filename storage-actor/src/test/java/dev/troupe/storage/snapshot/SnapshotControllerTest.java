@@ -277,4 +277,19 @@ class SnapshotControllerTest {
         cluster.answer(taken.copy(), "Ready", "");
         cluster.awaitField(taken.copy(), "/spec/discard", "true");
     }
+
+    @Test
+    void aVolumeWithAnUnknownSizeLimitIsNotCopied() {
+        cluster.objects.edit(
+                cluster.volumeOf(claim),
+                tree -> tree.withObject("/spec/csi/volumeAttributes").put("local.troupe.dev/size-limit", "quota"));
+        cluster.installApi();
+        ResourceKey snapshot = cluster.snapshot("first", OF_DATA);
+        cluster.claim("clone", "n1", "1Gi", "dataSource: {kind: PersistentVolumeClaim, name: data}");
+
+        cluster.awaitEvent("UnknownValue", "\"quota\"");
+        cluster.awaitEvent("ProvisioningFailed", "\"quota\"");
+        await().until(() -> cluster.field(snapshot, "/status/error/message").contains("\"quota\""));
+        assertThat(cluster.objects.committed(Resources.VOLUME_COPIES)).isEmpty();
+    }
 }

@@ -72,7 +72,7 @@ final class ClaimExpansionTest {
             {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "local"},
              "provisioner": "local.troupe.dev"}"""));
         for (String mode : List.of("ReadWriteMany", "ReadOnlyMany")) {
-            assertThat(warnings("local", mode, "none"))
+            assertThat(warnings("local", mode, "file-system"))
                     .singleElement()
                     .asString()
                     .contains("is on one node", mode);
@@ -81,7 +81,11 @@ final class ClaimExpansionTest {
                 .singleElement()
                 .asString()
                 .contains("size-limit]: is ignored");
-        assertThat(warnings("local", "ReadWriteOnce", "none")).isEmpty();
+        assertThat(warnings("local", "ReadWriteOnce", "none"))
+                .singleElement()
+                .asString()
+                .contains("only a StorageClass can switch the size limit off");
+        assertThat(warnings("local", "ReadWriteOnce", "file-system")).isEmpty();
         assertThat(warnings("fixed", "ReadWriteMany", "none")).isEmpty();
     }
 

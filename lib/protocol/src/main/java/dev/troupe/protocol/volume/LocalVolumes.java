@@ -1,5 +1,7 @@
 package dev.troupe.protocol.volume;
 
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.api.view.ObjectMetaView;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.volume.binding.StorageClass;
@@ -32,6 +34,10 @@ public final class LocalVolumes {
                 warnings.add("spec.accessModes: a volume of the class \"" + storageClass.name()
                         + "\" is on one node, so all its pods must run there, in spite of " + mode);
             }
+        }
+        if (!spec.hasNonNull("dataSource") && !spec.hasNonNull("dataSourceRef")) { // a copy has the form of its source
+            warnings.addAll(SizeLimit.refusals(
+                    ObjectMetaView.of(claim).annotation(SizeLimit.KEY), storageClass.sizeLimit()));
         }
         return warnings;
     }

@@ -1,5 +1,9 @@
 package dev.troupe.protocol.volume;
 
+import dev.troupe.protocol.volume.copy.Words;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.api.Json;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.TroupeAnnotations;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +13,9 @@ public enum SizeLimit {
     /** The volume is a file system of its own, in a file. */
     FILE_SYSTEM("file-system"),
     /** The node cannot, or an earlier release has created the volume. */
-    NONE("none");
+    NONE("none"),
+    /** A later version has written the value. Such a volume is left alone. */
+    UNKNOWN("");
 
     /** An annotation on nodes and claims, and an attribute of volumes. */
     public static final String KEY = "local.troupe.dev/size-limit";
@@ -25,9 +31,35 @@ public enum SizeLimit {
         return text;
     }
 
-    /** {@link #NONE} for an unknown or missing value. */
+    /** {@link #NONE} for a missing value, as earlier releases have left it. */
     public static SizeLimit of(String text) {
-        return find(text).orElse(NONE);
+        return text.isEmpty() ? NONE : find(text).orElse(UNKNOWN);
+    }
+
+    /** Says why a local PersistentVolume is left alone; empty if this version knows its size limit. */
+    public static Optional<String> unknownValue(JsonNode volume) {
+        String text = Json.text(volume.at("/spec/csi/volumeAttributes"), KEY);
+        if (of(text) != UNKNOWN) {
+            return Optional.empty();
+        }
+        return Optional.of("the volume " + ObjectMetaView.of(volume).name() + " is left alone, because " + Words.unknown(KEY, text));
+    }
+
+    /**
+     * What a claim and its class ask for; empty if neither does. A claim can only ask for a limit, because a volume without one can
+     * fill the disk for all namespaces.
+     */
+    public static Optional<SizeLimit> requested(String ofClaim, String ofClass) {
+        return find(ofClaim).filter(limit -> limit == FILE_SYSTEM).or(() -> find(ofClass));
+    }
+
+    /** A sentence if a claim asks for no limit, and its class does not. */
+    public static List<String> refusals(String ofClaim, String ofClass) {
+        Optional<SizeLimit> none = Optional.of(NONE);
+        if (find(ofClaim).equals(none) && !find(ofClass).equals(none)) {
+            return List.of("the annotation " + KEY + " is ignored, because only a StorageClass can switch the size limit off");
+        }
+        return List.of();
     }
 
     /** A sentence if a claim has a value that is not understood. */

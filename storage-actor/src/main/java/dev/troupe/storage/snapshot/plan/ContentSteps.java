@@ -1,5 +1,6 @@
 package dev.troupe.storage.snapshot.plan;
 
+import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -77,6 +78,10 @@ public final class ContentSteps {
             return Statuses.failed(content.object(), "the volume " + handle + " does not exist", now);
         }
         StoredObject volume = found.get();
+        Optional<String> unknown = SizeLimit.unknownValue(volume.view());
+        if (unknown.isPresent()) {
+            return Statuses.failed(content.object(), unknown.get(), now);
+        }
         if (awaitsReplacement(content, volume, objects)) {
             return StorageStep.NOTHING;
         }

@@ -1,5 +1,6 @@
 package dev.troupe.storage.snapshot.plan;
 
+import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -75,6 +76,10 @@ public sealed interface DataSource {
         }
         if (volume == null || !VolumeHome.isLocal(volume.view())) {
             return new Unusable(subject + " has no local volume");
+        }
+        Optional<String> unknown = SizeLimit.unknownValue(volume.view());
+        if (unknown.isPresent()) {
+            return new Unusable(unknown.get());
         }
         if (VolumeHome.isClosed(volume.view())) {
             return new Unusable("the volume of " + subject + " is being moved or replaced");

@@ -107,6 +107,7 @@ public final class ScheduleSteps {
     /** The reasons of the claim's warnings, by their messages. */
     public Map<String, String> problems() {
         Map<String, String> problems = new TreeMap<>();
+        local.unknownValue().ifPresent(problem -> problems.put(problem, "UnknownValue"));
         policy.problems().forEach(problem -> problems.put(problem, "VolumePolicyIgnored"));
         if (policy.snapshots().isPresent() && !hasApi()) {
             problems.put(
@@ -133,6 +134,9 @@ public final class ScheduleSteps {
     }
 
     public StorageStep next(Instant now) {
+        if (local.unknownValue().isPresent()) {
+            return StorageStep.NOTHING;
+        }
         if (volume.metadata().annotation(VolumeHome.POOL).isEmpty()
                 && wantsPool(claim, local.form() != VolumeForm.DIRECTORY, objects)) {
             return StorageStep.annotate(volume, VolumeHome.POOL, "true");

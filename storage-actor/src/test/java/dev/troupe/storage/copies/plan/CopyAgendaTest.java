@@ -50,7 +50,7 @@ class CopyAgendaTest {
         List<VolumeCopy> copies = copies("Ready");
         ObjectNode tree = (ObjectNode) copies.getFirst().tree();
         tree.withObject("/spec").put("expendable", true);
-        List<VolumeCopy> withNewer = List.of(copies.getFirst(), CopyEvictionTest.snapshot("", 2));
+        List<VolumeCopy> withNewer = List.of(copies.getFirst(), CopyEvictionTest.snapshot("data", 2));
         assertThat(CopyEviction.expendableSnapshots(withNewer)).containsExactly(copies);
 
         tree.withObject("/" + part).put(field, "Later");

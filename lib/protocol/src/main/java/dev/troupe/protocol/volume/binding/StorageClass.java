@@ -1,5 +1,6 @@
 package dev.troupe.protocol.volume.binding;
 
+import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param waitsForConsumer whether volumes are bound when the scheduler has selected a node
  * @param topologies the allowed values of nodes' labels, of which one term must match; empty for all nodes
  * @param created when it was created, as ISO 8601 text
+ * @param sizeLimit the value of its annotation {@link SizeLimit#KEY}; empty if it has none
  */
 public record StorageClass(
         String name,
@@ -30,6 +32,7 @@ public record StorageClass(
         String policy,
         List<String> mountOptions,
         List<Map<String, List<String>>> topologies,
+        String sizeLimit,
         String created) {
     /** The label with a node's host name. */
     public static final String HOSTNAME = "kubernetes.io/hostname";
@@ -50,7 +53,8 @@ public record StorageClass(
                 Json.text(tree, "reclaimPolicy"),
                 Json.texts(tree.path("mountOptions")),
                 topologies(tree.path("allowedTopologies")),
-                metadata.creationTimestampText());
+                object.metadata().annotation(SizeLimit.KEY),
+metadata.creationTimestampText());
     }
 
     private static Map<String, String> parameters(JsonNode object) {

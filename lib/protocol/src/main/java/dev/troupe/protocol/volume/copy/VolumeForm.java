@@ -13,12 +13,12 @@ public enum VolumeForm {
     /** A directory. Its copies are tar archives. */
     DIRECTORY;
 
-    /** @param volume a PersistentVolume of the built-in provisioner */
+    /** @param volume a PersistentVolume of the built-in provisioner. One with a {@link SizeLimit#unknownValue} must not be copied */
     public static VolumeForm of(JsonNode volume) {
         if (Json.text(volume.path("spec"), "volumeMode").equals("Block")) {
             return BLOCK;
         }
         String limit = Json.text(volume.at("/spec/csi/volumeAttributes"), SizeLimit.KEY);
-        return SizeLimit.of(limit) == SizeLimit.FILE_SYSTEM ? FILE_SYSTEM : DIRECTORY;
+        return SizeLimit.of(limit) == SizeLimit.NONE ? DIRECTORY : FILE_SYSTEM;
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.protocol.volume.operation;
 
+import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -89,6 +90,11 @@ public record LocalClaim(
 
     public VolumeForm form() {
         return VolumeForm.of(volume.view());
+    }
+
+    /** Says why the volume is left alone; empty if this version understands it. */
+    public Optional<String> unknownValue() {
+        return SizeLimit.unknownValue(volume.view());
     }
 
     public VolumePolicy policy() {
