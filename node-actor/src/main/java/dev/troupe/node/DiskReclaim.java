@@ -73,7 +73,8 @@ final class DiskReclaim {
             reset();
             return hasLacked ? Result.FREED : Result.NOT_FREED;
         }
-        if (reclaimable == Outcome.PENDING || (!need.isUrgent() && clock.instant().isBefore(nextRetry))) {
+        if (reclaimable == Outcome.PENDING
+                || (!need.isUrgent() && clock.instant().isBefore(nextRetry))) {
             return Result.NOT_FREED;
         }
         try {
@@ -110,7 +111,9 @@ final class DiskReclaim {
     private boolean podsGoFirst() throws IOException {
         long significant = Math.min(disk.lackingBytes(), DiskBudget.diskBytes(state) / 100 * MIN_EXCESS_PERCENT);
         try {
-            return EvictionRanking.diskExcess(pods.diskUsageOfAll().toCompletableFuture().join()) >= significant;
+            return EvictionRanking.diskExcess(
+                            pods.diskUsageOfAll().toCompletableFuture().join())
+                    >= significant;
         } catch (CompletionException e) {
             LOG.warn("cannot measure the disk usage of the pods: {}", Failures.text(e));
             // No pod can be evicted either, so in the end only the data can keep the disk from running full.

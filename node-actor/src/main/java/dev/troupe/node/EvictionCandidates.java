@@ -1,6 +1,5 @@
 package dev.troupe.node;
 
-import java.util.function.Predicate;
 import dev.troupe.api.Resources;
 import dev.troupe.node.disk.DiskUsage;
 import dev.troupe.node.plan.Pods;
@@ -25,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** Measures what the pods of this node use of a scarce resource. */
@@ -39,7 +39,10 @@ final class EvictionCandidates {
 
     /** The pods that have not ended. */
     CompletionStage<List<Candidate>> of(String resource) {
-        return of(resource, object -> !Pods.hasTerminalPhase(object.as(Pod.class)) && !object.header().terminating());
+        return of(
+                resource,
+                object -> !Pods.hasTerminalPhase(object.as(Pod.class))
+                        && !object.header().terminating());
     }
 
     /** The disk usage of all pods. One that is leaving or has ended may still have its files. */

@@ -73,7 +73,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
 
     private record Seen(UnusedImages.Listing listing) implements Command {}
 
-    private record Reclaimed(DiskReclaim.Result result, @Nullable Throwable failure) implements Command {}
+    private record Reclaimed(
+            DiskReclaim.Result result, @Nullable Throwable failure) implements Command {}
 
     private record ReclaimOverdue() implements Command {}
 
@@ -194,7 +195,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         getContext()
                 .pipeToSelf(
                         CompletableFuture.supplyAsync(() -> deletions.run(need), parts.blocking()),
-                        (result, failure) -> new Reclaimed(failure == null ? result : DiskReclaim.Result.NOT_FREED, failure));
+                        (result, failure) ->
+                                new Reclaimed(failure == null ? result : DiskReclaim.Result.NOT_FREED, failure));
         timers.startSingleTimer("reclaim", new ReclaimOverdue(), RECLAIM_TIMEOUT);
         return true;
     }

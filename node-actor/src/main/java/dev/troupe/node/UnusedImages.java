@@ -198,7 +198,8 @@ final class UnusedImages {
 
     /** A copy that would not fit without the unused images must not cost them all. */
     private boolean isHopeless(Listing listing, Reclaimer.Lack lack) throws IOException {
-        long atMost = DISK_BYTES_FOR_PACKED_BYTE * unusedBytes(ofKind(Expendable.PULLED_IMAGES, listing.images()), listing.used());
+        long atMost = DISK_BYTES_FOR_PACKED_BYTE
+                * unusedBytes(ofKind(Expendable.PULLED_IMAGES, listing.images()), listing.used());
         return lack.need() == Need.COPY && lack.bytesOn(listing.files().mountpoint()) > atMost;
     }
 

@@ -123,7 +123,8 @@ final class LocalVolumeStore {
             return switch (volume.limit()) {
                 case NONE -> new Opened(create(folders.resolve(name)), false);
                 case FILE_SYSTEM -> mount(image, mountPoint(name), volume);
-                case UNKNOWN -> throw new IllegalStateException("a volume with an unknown size limit must be left alone");
+                case UNKNOWN ->
+                    throw new IllegalStateException("a volume with an unknown size limit must be left alone");
             };
         }
     }
@@ -281,7 +282,8 @@ final class LocalVolumeStore {
     }
 
     private static String lossWarning(Path file) {
-        return "a full disk can lose confirmed writes to " + file + ", because it has no direct I/O, and its space cannot be reserved."
+        return "a full disk can lose confirmed writes to " + file
+                + ", because it has no direct I/O, and its space cannot be reserved."
                 + " Keep room on the disk, and see docs/reference/local-volumes.md#direct-io-and-sectors";
     }
 

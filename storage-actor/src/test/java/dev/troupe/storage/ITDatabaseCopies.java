@@ -297,7 +297,8 @@ class ITDatabaseCopies {
 
     @Test
     void aStandbyCopyGivesWayOnlyWhileItsSourceHasTheVolume() throws IOException {
-        new LinuxMounts().mountTmpfs(Files.createDirectory(folder.resolve("n2")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
+        new LinuxMounts()
+                .mountTmpfs(Files.createDirectory(folder.resolve("n2")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
         start(true);
         write(data.resolve("rows"), 20);
         nodes.order("standby", Purpose.STANDBY, "n2", FOLLOWS);

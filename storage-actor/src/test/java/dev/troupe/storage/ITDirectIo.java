@@ -1,33 +1,33 @@
 package dev.troupe.storage;
 
-import dev.troupe.storage.adapter.CopyPrograms;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Random;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
+import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.LinuxStorage;
 import dev.troupe.storage.adapter.LoopImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loop devices of a node whose disk has a chosen file system and sector size. */
 @SuppressWarnings("NullAway.Init") // start makes the nodes
@@ -224,9 +224,16 @@ class ITDirectIo {
     /** Leaves so many bytes of the node's disk free. */
     private void fillDisk(long freeBytes) throws IOException {
         Path disk = folder.resolve("n1");
-        long bytes = disk.toFile().getFreeSpace() - freeBytes;
+        // Root can also use the reserved blocks of ext4.
+        boolean isExt4 = Files.getFileStore(disk).type().equals("ext4");
+        long available = isExt4 ? disk.toFile().getFreeSpace() : disk.toFile().getUsableSpace();
         // It ends with an error if it takes the last block.
-        Subprocess.run("fallocate", "--length", Long.toString(bytes), disk.resolve("filler").toString());
+        Subprocess.run(
+                "fallocate",
+                "--length",
+                Long.toString(available - freeBytes),
+                disk.resolve("filler").toString());
+        assertThat(disk.toFile().getUsableSpace()).isLessThan(freeBytes + (8 << 20));
     }
 
     @ParameterizedTest
@@ -253,7 +260,7 @@ class ITDirectIo {
                 confirmed.add(content);
             }
         });
-        assertThat(confirmed).hasSizeBetween(1, 150); // the disk was full before the volume
+        assertThat(confirmed.size()).isBetween(1, 150); // the disk was full before the volume
         Files.delete(folder.resolve("n1/filler"));
         CopyPrograms.flush(folder.resolve("n1"));
         stopMachine();

@@ -60,7 +60,11 @@ class ITFullDisk {
 
     private void schedule(String... names) {
         for (String name : names) {
-            nodes.order(name, Purpose.SNAPSHOT, "n1", "{'expendable': true, 'source': {'nodeName': 'n1', 'volumeName': 'pv'}}");
+            nodes.order(
+                    name,
+                    Purpose.SNAPSHOT,
+                    "n1",
+                    "{'expendable': true, 'source': {'nodeName': 'n1', 'volumeName': 'pv'}}");
         }
     }
 
@@ -73,7 +77,9 @@ class ITFullDisk {
     }
 
     private List<String> ready(String... names) {
-        return Stream.of(names).filter(name -> nodes.copy(name).phase() == Phase.READY).toList();
+        return Stream.of(names)
+                .filter(name -> nodes.copy(name).phase() == Phase.READY)
+                .toList();
     }
 
     @Test

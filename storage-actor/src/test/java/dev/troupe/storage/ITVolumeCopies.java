@@ -1,7 +1,5 @@
 package dev.troupe.storage;
 
-import dev.troupe.storage.port.Mounts;
-import dev.troupe.storage.adapter.LinuxMounts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +13,10 @@ import dev.troupe.protocol.volume.copy.VolumeExchange;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.storage.adapter.CopyPrograms;
+import dev.troupe.storage.adapter.LinuxMounts;
 import dev.troupe.storage.adapter.LinuxStorage;
+import dev.troupe.storage.adapter.PoolFormat;
+import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -307,14 +308,18 @@ class ITVolumeCopies {
 
     @Test
     void onAFullDiskCopiesStopAndScheduledSnapshotsGiveWay() throws IOException {
-        new LinuxMounts().mountTmpfs(Files.createDirectory(folder.resolve("n1")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
+        new LinuxMounts()
+                .mountTmpfs(Files.createDirectory(folder.resolve("n1")), 400L * MEBIBYTE, Mounts.Purpose.SCRATCH);
         nodes = new CopyingNodes(folder, VolumeForm.FILE_SYSTEM, false);
-        byte[] content = write(nodes.mount("n1", "a"), 20 * MEBIBYTE);
+        Path volume = nodes.mount("n1", "a");
         nodes.order("snapshot", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}");
+        write(volume, 20 * MEBIBYTE);
         nodes.order("scheduled", Purpose.SNAPSHOT, "n1", "{'expendable': true, " + OF_VOLUME + "}");
+        byte[] content = write(volume, 20 * MEBIBYTE);
         nodes.order("newest", Purpose.SNAPSHOT, "n1", "{'expendable': true, " + OF_VOLUME + "}");
 
-        nodes.restartLacking("n1", 4 * MEBIBYTE);
+        PoolFormat.trim(folder.resolve("n1/volume-copies/btrfs"));
+        nodes.restartLacking("n1", 10 * MEBIBYTE);
         assertThat(nodes.order("third", Purpose.SNAPSHOT, "n1", "{" + OF_VOLUME + "}")
                         .message())
                 .contains("disk is too full");

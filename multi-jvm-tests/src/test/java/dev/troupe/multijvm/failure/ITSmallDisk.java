@@ -59,6 +59,20 @@ class ITSmallDisk {
               volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
             """;
 
+    private static final String FILLER = """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: filler}
+            spec:
+              terminationGracePeriodSeconds: 0
+              containers:
+              - name: c
+                image: busybox:1.37
+                command: [sh, -c, "fallocate -l %d /scratch/big; sleep 3600"]
+                volumeMounts: [{name: scratch, mountPath: /scratch}]
+              volumes: [{name: scratch, emptyDir: {}}]
+            """;
+
     private final Path folder;
     private final Path disk;
     private final CommandLineOfTroupe troupe;
@@ -160,10 +174,39 @@ class ITSmallDisk {
                 .returns(Phase.READY, VolumeCopy::phase);
 
         fillDisk("second");
-                Instant withinReserve = Instant.now();
+        Instant withinReserve = Instant.now();
         awaitTrue("a backup within the reserve", () -> hasBackupSince(withinReserve));
         assertThat(hasSnapshot()).as("the claim keeps its newest snapshot").isTrue();
         assertThat(kubectl.json("get", "pod/db").at("/status/phase").asText()).isEqualTo("Running");
         assertThat(troupe.run("volume", "list")).containsPattern("default +data .* btrfs");
+    }
+
+    @Test
+    void aPodThatFillsTheDiskIsEvictedAndCostsNoSnapshotOrImage() throws IOException {
+        ImageContent busybox = SmallImages.busybox(HostPrograms.find("busybox"));
+        load(busybox, "busybox:1.37");
+        load(busybox.with(ImageFile.executable("spare", new byte[1])), SPARE_IMAGE);
+        kubectl.apply(DATABASE);
+        kubectl.run("wait", "--for=condition=Ready", "pod/db", "--timeout=120s");
+        kubectl.run("annotate", "pvc/data", "local.troupe.dev/snapshots=every=1h,keep=2");
+        awaitTrue("a scheduled snapshot", this::hasSnapshot);
+        String snapshot = copies(Purpose.SNAPSHOT).getFirst().name();
+
+        long bytes = disk.toFile().getUsableSpace() - disk.toFile().getTotalSpace() / 100 * 3;
+        kubectl.apply(FILLER.formatted(bytes));
+        awaitTrue(
+                "the pod is evicted",
+                () -> kubectl.json("get", "pod/filler")
+                        .at("/status/reason")
+                        .asText()
+                        .equals("Evicted"));
+
+        assertThat(copies(Purpose.SNAPSHOT))
+                .singleElement()
+                .returns(snapshot, VolumeCopy::name)
+                .returns(Phase.READY, VolumeCopy::phase);
+        assertThat(kubectl.run("get", "events", "--field-selector=reason=LoadedImageRemoved"))
+                .doesNotContain(SPARE_IMAGE);
+        assertThat(kubectl.json("get", "pod/db").at("/status/phase").asText()).isEqualTo("Running");
     }
 }

@@ -92,7 +92,8 @@ class ITDirectoryClass {
         assertThat(answerTo(claim("data", "null", "volume.beta.kubernetes.io/storage-class: directory")))
                 .contains(REFUSAL);
 
-        assertThat(kubectl.attempt(claim("data", "standard", NO_LIMIT), "apply", "-f", "-").all())
+        assertThat(kubectl.attempt(claim("data", "standard", NO_LIMIT), "apply", "-f", "-")
+                        .all())
                 .contains("only a StorageClass can switch the size limit off");
         workspace.apply(POD);
         workspace.awaitReady("user");

@@ -1,13 +1,12 @@
 package dev.troupe.logarchive;
 
-import java.nio.file.Path;
-import dev.troupe.host.file.Reclaimer;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
+import dev.troupe.host.file.Reclaimer;
 import dev.troupe.node.disk.DiskSpace;
 import dev.troupe.node.disk.FileSystems;
 import dev.troupe.node.plan.config.PodPaths;
@@ -21,6 +20,7 @@ import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +76,8 @@ public final class LogArchive implements LogStore, AutoCloseable {
             @Override
             public Outcome reclaim(Lack lack) throws IOException {
                 long bytes = lack.bytesOn(files.root());
-                CompletableFuture.runAsync(() -> work(feed, clock, bytes), thread).join();
+                CompletableFuture.runAsync(() -> work(feed, clock, bytes), thread)
+                        .join();
                 return Outcome.DONE;
             }
 

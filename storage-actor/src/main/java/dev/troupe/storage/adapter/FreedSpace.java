@@ -57,7 +57,8 @@ public final class FreedSpace {
             long added = 0;
             for (long block = address / BLOCK_BYTES; block * BLOCK_BYTES < address + bytes; block++) {
                 if (!contains(block)) {
-                    pages.computeIfAbsent(block / PAGE_BLOCKS, _ -> new BitSet()).set((int) (block % PAGE_BLOCKS));
+                    pages.computeIfAbsent(block / PAGE_BLOCKS, _ -> new BitSet())
+                            .set((int) (block % PAGE_BLOCKS));
                     added += BLOCK_BYTES;
                 }
             }

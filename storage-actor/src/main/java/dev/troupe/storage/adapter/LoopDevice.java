@@ -1,11 +1,10 @@
 package dev.troupe.storage.adapter;
 
-import dev.troupe.host.process.Subprocess;
-import java.util.List;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.libc.Libc;
+import dev.troupe.host.process.Subprocess;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

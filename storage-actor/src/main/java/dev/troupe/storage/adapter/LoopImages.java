@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Loop devices, and ext4 file systems on them, with the programs of util-linux and e2fsprogs. */
 public final class LoopImages implements VolumeImages {

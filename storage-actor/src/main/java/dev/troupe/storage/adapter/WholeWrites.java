@@ -1,7 +1,7 @@
 package dev.troupe.storage.adapter;
 
-import dev.troupe.host.libc.Libc;
 import dev.troupe.host.libc.Descriptor;
+import dev.troupe.host.libc.Libc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,8 @@ final class WholeWrites {
 
     /** Direct I/O could damage the checksums of a file that lies on Btrfs outside the pool. */
     static boolean hasChecksums(Path image) throws IOException {
-        return !ImagePaths.isInBtrfsPool(image) && Files.getFileStore(image).type().equals("btrfs");
+        return !ImagePaths.isInBtrfsPool(image)
+                && Files.getFileStore(image).type().equals("btrfs");
     }
 
     /** With small sectors, a request may begin in one page and end in the next. The Btrfs pool writes only whole blocks of 4 KiB. */

@@ -97,7 +97,10 @@ final class VolumeProvisioner {
             return failed(claim, "no node is allowed by the class");
         }
         if (found.sizeLimit() == SizeLimit.UNKNOWN) {
-            return writer.pending(claim, "Warning", "UnknownValue",
+            return writer.pending(
+                    claim,
+                    "Warning",
+                    "UnknownValue",
                     "this version of Troupe does not know the value of " + SizeLimit.KEY + " on the node " + node);
         }
         SizeLimit limit = sizeLimit(claim, storageClass, node, found.sizeLimit());
@@ -109,7 +112,8 @@ final class VolumeProvisioner {
 
     /** As the class asks, unless the claim wants a limit, and if its node can do that. A block device always has a size. */
     private SizeLimit sizeLimit(Claim claim, StorageClass storageClass, String node, SizeLimit ofNode) {
-        SizeLimit asked = SizeLimit.requested(claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit())
+        SizeLimit asked = SizeLimit.requested(
+                        claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit())
                 .orElse(ofNode);
         if (asked == SizeLimit.FILE_SYSTEM && ofNode == SizeLimit.NONE) {
             writer.warn(

@@ -1,13 +1,11 @@
 package dev.troupe.storage.copies;
 
-import dev.troupe.storage.copies.plan.CopyEviction.Saving;
-import java.util.function.Function;
-import dev.troupe.host.file.Reclaimer;
-import dev.troupe.host.file.DiskBudget;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
+import dev.troupe.host.file.Reclaimer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
@@ -19,13 +17,13 @@ import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.copies.plan.CopyAgenda;
 import dev.troupe.storage.copies.plan.CopyEviction;
+import dev.troupe.storage.copies.plan.CopyEviction.Saving;
 import dev.troupe.storage.copies.plan.CopyPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,8 +185,10 @@ public final class NodeCopies {
             }
         });
         DiskBudget budget = node.pool().budget();
-        budget.setReclaimer(Expendable.STANDBY_COPIES, new StoredCopies(CopyEviction::renewableStandbys, this::giveUpStandby));
-        budget.setReclaimer(Expendable.SCHEDULED_SNAPSHOTS, new StoredCopies(CopyEviction::expendableSnapshots, this::giveUp));
+        budget.setReclaimer(
+                Expendable.STANDBY_COPIES, new StoredCopies(CopyEviction::renewableStandbys, this::giveUpStandby));
+        budget.setReclaimer(
+                Expendable.SCHEDULED_SNAPSHOTS, new StoredCopies(CopyEviction::expendableSnapshots, this::giveUp));
     }
 
     private interface GroupDeletion {

@@ -1,6 +1,5 @@
 package dev.troupe.host.file;
 
-import java.util.ArrayList;
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Need;
@@ -9,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,9 +1,8 @@
 package dev.troupe.protocol.volume;
 
-import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.api.view.ObjectMetaView;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +35,8 @@ public final class LocalVolumes {
             }
         }
         if (!spec.hasNonNull("dataSource") && !spec.hasNonNull("dataSourceRef")) { // a copy has the form of its source
-            warnings.addAll(SizeLimit.refusals(
-                    ObjectMetaView.of(claim).annotation(SizeLimit.KEY), storageClass.sizeLimit()));
+            warnings.addAll(
+                    SizeLimit.refusals(ObjectMetaView.of(claim).annotation(SizeLimit.KEY), storageClass.sizeLimit()));
         }
         return warnings;
     }

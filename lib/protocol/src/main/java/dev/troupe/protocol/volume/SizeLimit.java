@@ -1,10 +1,10 @@
 package dev.troupe.protocol.volume;
 
-import dev.troupe.protocol.volume.copy.Words;
-import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.api.Json;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
 import dev.troupe.api.TroupeAnnotations;
+import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.volume.copy.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +42,8 @@ public enum SizeLimit {
         if (of(text) != UNKNOWN) {
             return Optional.empty();
         }
-        return Optional.of("the volume " + ObjectMetaView.of(volume).name() + " is left alone, because " + Words.unknown(KEY, text));
+        return Optional.of("the volume " + ObjectMetaView.of(volume).name() + " is left alone, because "
+                + Words.unknown(KEY, text));
     }
 
     /**
@@ -57,7 +58,8 @@ public enum SizeLimit {
     public static List<String> refusals(String ofClaim, String ofClass) {
         Optional<SizeLimit> none = Optional.of(NONE);
         if (find(ofClaim).equals(none) && !find(ofClass).equals(none)) {
-            return List.of("the annotation " + KEY + " is ignored, because only a StorageClass can switch the size limit off");
+            return List.of(
+                    "the annotation " + KEY + " is ignored, because only a StorageClass can switch the size limit off");
         }
         return List.of();
     }

@@ -1,22 +1,23 @@
 package dev.troupe.storage.copies.plan;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.HashSet;
-import java.util.Set;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides which copies a node may delete when its disk is nearly full. */
 public final class CopyEviction {
-    private static final Comparator<VolumeCopy> BY_AGE = Comparator.comparing(copy -> copy.contentTime().orElse(Instant.MIN));
+    private static final Comparator<VolumeCopy> BY_AGE =
+            Comparator.comparing(copy -> copy.contentTime().orElse(Instant.MIN));
 
     private CopyEviction() {}
 
@@ -56,7 +57,8 @@ public final class CopyEviction {
     public static List<Saving> order(List<Saving> oldestFirst) {
         Map<List<String>, List<Saving>> byClaims = new LinkedHashMap<>();
         for (Saving saving : oldestFirst) {
-            List<String> claims = saving.group().stream().map(VolumeCopy::claim).sorted().toList();
+            List<String> claims =
+                    saving.group().stream().map(VolumeCopy::claim).sorted().toList();
             byClaims.computeIfAbsent(claims, _ -> new ArrayList<>()).add(saving);
         }
         for (List<Saving> ofClaims : byClaims.values()) {
@@ -76,7 +78,9 @@ public final class CopyEviction {
 
     /** Returns the groups of standby copies that may be deleted. */
     public static List<List<VolumeCopy>> renewableStandbys(List<VolumeCopy> copiesOfNode) {
-        return CopyAgenda.groups(copiesOfNode).stream().filter(CopyEviction::isRenewable).toList();
+        return CopyAgenda.groups(copiesOfNode).stream()
+                .filter(CopyEviction::isRenewable)
+                .toList();
     }
 
     /** Whether these are standby copies that their source could fill again. */

@@ -1,12 +1,12 @@
 package dev.troupe.storage.snapshot.plan;
 
-import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;

@@ -1,10 +1,10 @@
 package dev.troupe.protocol.volume.binding;
 
-import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ public record StorageClass(
                 Json.texts(tree.path("mountOptions")),
                 topologies(tree.path("allowedTopologies")),
                 object.metadata().annotation(SizeLimit.KEY),
-metadata.creationTimestampText());
+                metadata.creationTimestampText());
     }
 
     private static Map<String, String> parameters(JsonNode object) {

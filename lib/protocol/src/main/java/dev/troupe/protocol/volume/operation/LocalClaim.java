@@ -1,6 +1,5 @@
 package dev.troupe.protocol.volume.operation;
 
-import dev.troupe.protocol.volume.SizeLimit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -9,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
