@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.libc.Libc;
+import dev.troupe.host.process.Subprocess;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -120,6 +122,24 @@ record LoopDevice(String name, int descriptor) implements AutoCloseable {
         }
         Libc.check(result, "turn on direct I/O for " + path());
         return true;
+    }
+
+    /** A setting of its queue, such as {@code nr_requests}. */
+    String queue(String setting) throws IOException {
+        return Files.readString(queueFile(setting)).strip();
+    }
+
+    /** A device also works without the setting, for example in a container whose /sys is read-only. */
+    void setQueue(String setting, String value) throws IOException {
+        Path file = queueFile(setting);
+        Subprocess.Result result = Subprocess.run(List.of("tee", file.toString()), value, LoopImages.NO_LIMIT);
+        if (!result.ok()) {
+            LOG.debug("cannot set {} to {}: {}", file, value, result.said());
+        }
+    }
+
+    private Path queueFile(String setting) {
+        return Path.of("/sys/block", name, "queue", setting);
     }
 
     /** The kernel frees the device when its last user closes it. */

@@ -104,12 +104,12 @@ public final class CopyPool {
         return budget;
     }
 
-    /** @throws IOException if so many further bytes would take the disk's reserve, although unused images have given way */
+    /** @throws IOException if so many further bytes would take the disk's reserve, although unused pulled images were deleted */
     public void requireRoom(long bytes) throws IOException {
         budget.requireRoom(bytes);
     }
 
-    boolean hasRoom(long bytes) throws IOException {
+    public boolean hasRoom(long bytes) throws IOException {
         return budget.hasRoom(bytes);
     }
 }

@@ -2,8 +2,10 @@ package dev.troupe.storage.copies;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
+import dev.troupe.host.file.Reclaimer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
@@ -15,13 +17,13 @@ import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.ImagePaths;
 import dev.troupe.storage.copies.plan.CopyAgenda;
 import dev.troupe.storage.copies.plan.CopyEviction;
+import dev.troupe.storage.copies.plan.CopyEviction.Saving;
 import dev.troupe.storage.copies.plan.CopyPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,14 +178,61 @@ public final class NodeCopies {
     public void offerRoom() {
         offer(Expendable.CACHES, this::dropCache);
         offer(Expendable.TRANSFERS, this::giveUpTransfers);
-        offer(Expendable.STANDBY_COPIES, this::giveUpStandbyCopies);
         offer(Expendable.BACKUPS_OUTSIDE_POOL, () -> giveUpVersions(Expendable.BACKUPS_OUTSIDE_POOL));
-        offer(Expendable.SCHEDULED_SNAPSHOTS, this::giveUpScheduledSnapshots);
         offer(Expendable.BACKUPS_IN_POOL, () -> {
             if (node.pool().budget().isBelowFloor()) { // the earlier steps may have made room
                 giveUpVersions(Expendable.BACKUPS_IN_POOL);
             }
         });
+        DiskBudget budget = node.pool().budget();
+        budget.setReclaimer(
+                Expendable.STANDBY_COPIES, new StoredCopies(CopyEviction::renewableStandbys, this::giveUpStandby));
+        budget.setReclaimer(
+                Expendable.SCHEDULED_SNAPSHOTS, new StoredCopies(CopyEviction::expendableSnapshots, this::giveUp));
+    }
+
+    private interface GroupDeletion {
+        void run(List<VolumeCopy> group) throws IOException;
+    }
+
+    /** One kind of complete copies. Only those that free room are deleted. */
+    private final class StoredCopies implements Reclaimer {
+        private final Function<List<VolumeCopy>, List<List<VolumeCopy>>> selection;
+        private final GroupDeletion deletion;
+
+        StoredCopies(Function<List<VolumeCopy>, List<List<VolumeCopy>>> selection, GroupDeletion deletion) {
+            this.selection = selection;
+            this.deletion = deletion;
+        }
+
+        @Override
+        public long expendableBytes(Path folder) throws IOException {
+            return DiskBudget.isSameDisk(folder, node.places().copies()) ? CopyEviction.bytes(savings()) : 0;
+        }
+
+        @Override
+        public Outcome reclaim(Lack lack) throws IOException {
+            tidying.lock();
+            try {
+                for (Saving saving : savings()) {
+                    if (lack.bytesOn(node.places().copies()) <= 0) {
+                        break;
+                    }
+                    deletion.run(saving.group());
+                    releaseSpace();
+                }
+                return Outcome.DONE;
+            } finally {
+                tidying.unlock();
+            }
+        }
+
+        private List<Saving> savings() throws IOException {
+            List<List<VolumeCopy>> groups = selection.apply(node.copies()).stream()
+                    .filter(NodeCopies.this::canDelete)
+                    .toList();
+            return new CopySavings(node.places(), node.pool(), files).of(groups);
+        }
     }
 
     private void offer(Expendable kind, Deletion deletion) {
@@ -221,19 +271,10 @@ public final class NodeCopies {
         }
     }
 
-    private void giveUpStandbyCopies() throws IOException {
-        for (List<VolumeCopy> group : CopyAgenda.groups(node.copies())) {
-            if (CopyEviction.isRenewable(group)
-                    && canDelete(group)
-                    && !node.pool().hasRoom(0)
-                    && reserve(group)) {
-                giveUpStandby(group);
-                releaseSpace();
-            }
-        }
-    }
-
     private void giveUpStandby(List<VolumeCopy> group) {
+        if (!reserve(group)) {
+            return;
+        }
         try {
             receiver.requireSource(group, new CopyAttempt(node, files, receiver, group));
             giveUp(group);
@@ -244,20 +285,6 @@ public final class NodeCopies {
                     Failures.text(e));
         } finally {
             ended(group, null);
-        }
-    }
-
-    private void giveUpScheduledSnapshots() throws IOException {
-        List<VolumeCopy> copies = new ArrayList<>(node.copies());
-        while (!node.pool().hasRoom(0)) {
-            List<VolumeCopy> group = CopyEviction.oldestScheduledSnapshots(copies);
-            if (!copies.removeAll(group)) {
-                return;
-            }
-            if (canDelete(group)) {
-                giveUp(group);
-                releaseSpace();
-            }
         }
     }
 

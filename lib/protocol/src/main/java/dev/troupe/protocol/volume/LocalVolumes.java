@@ -2,6 +2,7 @@ package dev.troupe.protocol.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,10 @@ public final class LocalVolumes {
                 warnings.add("spec.accessModes: a volume of the class \"" + storageClass.name()
                         + "\" is on one node, so all its pods must run there, in spite of " + mode);
             }
+        }
+        if (!spec.hasNonNull("dataSource") && !spec.hasNonNull("dataSourceRef")) { // a copy has the form of its source
+            warnings.addAll(
+                    SizeLimit.refusals(ObjectMetaView.of(claim).annotation(SizeLimit.KEY), storageClass.sizeLimit()));
         }
         return warnings;
     }

@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
@@ -86,6 +87,10 @@ public final class ContentSteps {
             return Statuses.failed(content.object(), "the volume " + handle + " does not exist", now);
         }
         StoredObject volume = found.get();
+        Optional<String> unknown = SizeLimit.unknownValue(volume.view());
+        if (unknown.isPresent()) {
+            return Statuses.failed(content.object(), unknown.get(), now);
+        }
         if (awaitsReplacement(content, volume, objects)) {
             return StorageStep.NOTHING;
         }

@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -75,6 +76,10 @@ public sealed interface DataSource {
         }
         if (volume == null || !VolumeHome.isLocal(volume.view())) {
             return new Unusable(subject + " has no local volume");
+        }
+        Optional<String> unknown = SizeLimit.unknownValue(volume.view());
+        if (unknown.isPresent()) {
+            return new Unusable(unknown.get());
         }
         if (VolumeHome.isClosed(volume.view())) {
             return new Unusable("the volume of " + subject + " is being moved or replaced");

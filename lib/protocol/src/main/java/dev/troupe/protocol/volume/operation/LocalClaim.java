@@ -8,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -89,6 +90,11 @@ public record LocalClaim(
 
     public VolumeForm form() {
         return VolumeForm.of(volume.view());
+    }
+
+    /** Says why the volume is left alone; empty if this version understands it. */
+    public Optional<String> unknownValue() {
+        return SizeLimit.unknownValue(volume.view());
     }
 
     public VolumePolicy policy() {
