@@ -27,13 +27,14 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.DumpRequest;
+import dev.troupe.protocol.node.InputCheck;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
+import dev.troupe.protocol.node.RuntimeStream;
 import dev.troupe.protocol.pod.ContainerChoice;
 import dev.troupe.protocol.usage.UsageQuery;
 import dev.troupe.protocol.usage.UsageTable;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -123,28 +124,34 @@ public final class AgentAccess implements NodeAccess {
     }
 
     @Override
-    public CompletionStage<URI> stream(StreamRequest request) {
+    public CompletionStage<RuntimeStream> stream(StreamRequest request) {
         try {
             Pod pod = pod(request.pod());
             return translated(
                     switch (request) {
                         case StreamRequest.Exec exec ->
-                            running(pod, exec.container())
-                                    .thenCompose(id -> runtime.exec(
-                                            id,
-                                            exec.command(),
-                                            streams(exec.stdin(), exec.stdout(), exec.stderr(), exec.tty())));
+                            running(pod, exec.container()).thenCompose(id -> exec(id, exec));
                         case StreamRequest.Attach attach ->
                             running(pod, attach.container())
                                     .thenCompose(id -> runtime.attach(
                                             id,
-                                            streams(attach.stdin(), attach.stdout(), attach.stderr(), attach.tty())));
+                                            streams(attach.stdin(), attach.stdout(), attach.stderr(), attach.tty())))
+.thenApply(RuntimeStream::unchecked);
                         case StreamRequest.PortForward forward ->
-                            sandbox(pod).thenCompose(id -> runtime.portForward(id, forward.ports()));
+                            sandbox(pod).thenCompose(id -> runtime.portForward(id, forward.ports())).thenApply(RuntimeStream::unchecked);
                     });
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private CompletionStage<RuntimeStream> exec(String containerId, StreamRequest.Exec exec) {
+        Streams streams = streams(exec.stdin(), exec.stdout(), exec.stderr(), exec.tty());
+        CompletionStage<InputCheck> input = exec.stdin() && !exec.tty()
+                ? runtime.keepInputOfNextExec(containerId)
+                : CompletableFuture.completedFuture(InputCheck.NONE);
+        return input.thenCompose(check ->
+                runtime.exec(containerId, exec.command(), streams).thenApply(uri -> new RuntimeStream(uri, check)));
     }
 
     @Override

@@ -29,6 +29,7 @@ import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.NodeLeaseService;
+import dev.troupe.protocol.node.RuntimeStream;
 import dev.troupe.protocol.node.SimulatedWorkers;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.serviceaccount.ServiceAccountTokens;
@@ -146,7 +147,7 @@ class ITNodeAccess {
 
     private static final class NoPods implements NodeAccess {
         @Override
-        public CompletionStage<URI> stream(StreamRequest request) {
+        public CompletionStage<RuntimeStream> stream(StreamRequest request) {
             throw new AssertionError("no pod runs here: " + request);
         }
 

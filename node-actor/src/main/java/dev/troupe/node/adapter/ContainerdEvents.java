@@ -10,6 +10,7 @@ import dev.troupe.node.adapter.containerd.TaskOOM;
 import dev.troupe.node.port.ContainerRuntime.Subscription;
 import dev.troupe.node.port.RuntimeEvent;
 import dev.troupe.protocol.log.FailureLog;
+import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -46,12 +47,16 @@ final class ContainerdEvents implements Subscription {
     private volatile Context.CancellableContext stream = Context.ROOT.withCancellation();
 
     private ContainerdEvents(UnixSocketChannel channel, Consumer<RuntimeEvent> listener) {
-        Metadata headers = new Metadata();
-        headers.put(NAMESPACE_HEADER, CRI_NAMESPACE);
         this.channel = channel;
         this.listener = listener;
-        this.events =
-                EventsGrpc.newStub(channel.grpc()).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        this.events = EventsGrpc.newStub(channel.grpc()).withInterceptors(inCriNamespace());
+    }
+
+    /** containerd's own services need the namespace with each call. */
+    static ClientInterceptor inCriNamespace() {
+        Metadata headers = new Metadata();
+        headers.put(NAMESPACE_HEADER, CRI_NAMESPACE);
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     static Subscription subscribe(UnixSocketChannel channel, Consumer<RuntimeEvent> listener) {

@@ -39,8 +39,8 @@ final class CriMetrics implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         ClientCall<Q, R> call = next.newCall(method, options);
-        if (method.getType() != MethodDescriptor.MethodType.UNARY) {
-            return call; // containerd's stream of events
+        if (method.getFullMethodName().startsWith("containerd.")) {
+            return call; // These wait for events and exits, and are no calls of CRI.
         }
         String operation = operation(method.getFullMethodName());
         return new SimpleForwardingClientCall<>(call) {

@@ -55,6 +55,7 @@ import dev.troupe.node.port.SandboxSummary;
 import dev.troupe.node.port.Streams;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.PodStartBarrier;
+import dev.troupe.protocol.node.InputCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +83,7 @@ public final class CriRuntime implements ContainerRuntime {
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
     private final CriImages images;
     private final CriDialect dialect;
+    private final ContainerdInput input;
 
     /** Connects lazily: the socket need not exist yet. The network plugins handle host ports. */
     public CriRuntime(Path socket) {
@@ -102,6 +104,7 @@ public final class CriRuntime implements ContainerRuntime {
         channel = new UnixSocketChannel(socket, new CriMetrics());
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
         images = new CriImages(channel, dialect);
+        input = new ContainerdInput(channel, dialect, this::details);
     }
 
     /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
@@ -198,10 +201,9 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<Void> startContainer(String containerId) {
-        return done(runtime(TIMEOUT)
-                .startContainer(StartContainerRequest.newBuilder()
-                        .setContainerId(containerId)
-                        .build()));
+        StartContainerRequest request =
+                StartContainerRequest.newBuilder().setContainerId(containerId).build();
+        return input.start(containerId, () -> done(runtime(TIMEOUT).startContainer(request)));
     }
 
     @Override
@@ -313,17 +315,21 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
+    public CompletionStage<InputCheck> keepInputOfNextExec(String containerId) {
+        return input.expectExec(containerId);
+    }
+
+    @Override
     public CompletionStage<URI> attach(String containerId, Streams streams) {
-        return ask(
-                runtime(TIMEOUT)
-                        .attach(AttachRequest.newBuilder()
-                                .setContainerId(containerId)
-                                .setStdin(streams.stdin())
-                                .setStdout(streams.stdout())
-                                .setStderr(streams.stderr())
-                                .setTty(streams.tty())
-                                .build()),
-                answer -> URI.create(answer.getUrl()));
+        AttachRequest request = AttachRequest.newBuilder()
+                .setContainerId(containerId)
+                .setStdin(streams.stdin())
+                .setStdout(streams.stdout())
+                .setStderr(streams.stderr())
+                .setTty(streams.tty())
+                .build();
+        return input.beforeAttach(containerId, streams)
+                .thenCompose(_ -> ask(runtime(TIMEOUT).attach(request), answer -> URI.create(answer.getUrl())));
     }
 
     @Override
@@ -372,6 +378,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public void close() {
         channel.close();
+        input.close();
     }
 
     private RuntimeServiceGrpc.RuntimeServiceFutureStub runtime(Duration limit) {

@@ -1,10 +1,12 @@
 package dev.troupe.node.port;
 
+import dev.troupe.protocol.node.InputCheck;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,11 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** The address that serves the upgraded connection for this exec. */
     CompletionStage<URI> exec(String containerId, List<String> command, Streams streams);
+
+    /** Must precede an exec with input and without a terminal, so that its input stays open until its process ends. */
+    default CompletionStage<InputCheck> keepInputOfNextExec(String containerId) {
+        return CompletableFuture.completedFuture(InputCheck.NONE);
+    }
 
     /** The address that serves the upgraded connection for this attach. */
     CompletionStage<URI> attach(String containerId, Streams streams);

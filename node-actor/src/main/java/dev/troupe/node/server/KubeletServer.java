@@ -83,6 +83,7 @@ public final class KubeletServer {
         EndpointHandler handler = new EndpointHandler(
                 new KubeletAuth(new Authenticator(certificates, revoked, Tokens.of(Map.of()), clock), reviews),
                 new PodStreams(
+                        PodStreams.Callers.API_SERVERS,
                         PodAccess.local(local),
                         Dialer.plain(vertx),
                         link.settings().streamTimeout()),

@@ -1,5 +1,6 @@
 package dev.troupe.kubeletapi.stream;
 
+import dev.troupe.protocol.node.InputCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Timer;
@@ -28,6 +29,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     private final SpdyClient spdy;
     private final SubProtocol protocol;
     private final Channels channels;
+    private final InputCheck input;
     private final StreamRelay.End relay;
     private final boolean endsWithStatus;
     private final Set<Integer> unaccepted = new HashSet<>();
@@ -47,12 +49,14 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
             NetSocket backend,
             SubProtocol protocol,
             Channels channels,
+            InputCheck input,
             StreamRelay.End relay) {
         this.vertx = vertx;
         this.client = client;
         this.spdy = new SpdyClient(backend::write, this);
         this.protocol = protocol;
         this.channels = channels;
+        this.input = input;
         this.relay = relay;
         this.endsWithStatus =
                 protocol.endsWithStatus() && channels.spdyProtocol().equals(Channels.WITH_STATUS);
@@ -143,9 +147,14 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void received(int stream, Buffer data) {
         Channels.Channel channel = byStream.get(stream);
-        if (channel != null && !client.isClosed()) {
+        if (channel == null || client.isClosed()) {
+            return;
+        }
+        boolean isResult = withoutResult.remove(channel.number());
+        if (isResult && !input.stayedOpen() && Channels.isSuccess(data)) {
+            fail(channel.number(), Channels.INPUT_UNCONFIRMED);
+        } else {
             protocol.send(client, channel.number(), data);
-            withoutResult.remove(channel.number());
         }
     }
 
@@ -154,7 +163,10 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
         accepted(stream); // a refusal is an answer too
         // Protocols without a Status report a success by closing the stream for errors.
         if (!endsWithStatus && byStream.get(stream) instanceof Channels.Channel channel) {
-            withoutResult.remove(channel.number());
+            boolean isSuccess = withoutResult.remove(channel.number());
+            if (isSuccess && !input.stayedOpen()) {
+                fail(channel.number(), Channels.INPUT_UNCONFIRMED);
+            }
         }
         if (awaited.remove(stream) && awaited.isEmpty()) {
             leaving();
@@ -169,8 +181,12 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void failIfIncomplete(String why) {
         for (int channel : withoutResult) {
-            protocol.send(client, channel, Buffer.buffer(Channels.failure(why, endsWithStatus)));
+            fail(channel, why);
         }
+    }
+
+    private void fail(int channel, String why) {
+        protocol.send(client, channel, Buffer.buffer(Channels.failure(why, endsWithStatus)));
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.troupe.kubeletapi.stream;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import io.vertx.core.buffer.Buffer;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,8 @@ record Channels(List<Channel> all, String spdyProtocol, String plainSpdyProtocol
     static final String TYPE = "streamtype";
     static final String ERROR_TYPE = "error";
     static final String NO_RESULT = "the container runtime has ended the stream without a result";
+    static final String INPUT_UNCONFIRMED = "the command has exited with 0, but the container runtime may have dropped some of its input."
+            + " The node was too busy to keep the input open";
 
     private static final int STDIN = 0;
     private static final int STDOUT = 1;
@@ -50,6 +54,15 @@ record Channels(List<Channel> all, String spdyProtocol, String plainSpdyProtocol
     /** A message for the channel of errors: a Status, or a sentence. */
     static byte[] failure(String why, boolean asStatus) {
         return asStatus ? Json.write(ApiException.internal(why).toStatus()) : why.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whether this message on the channel for errors reports a success. */
+    static boolean isSuccess(Buffer result) {
+        try {
+            return Json.text(Json.read(result.getBytes()), "status").equals("Success");
+        } catch (UncheckedIOException notAStatus) {
+            return false;
+        }
     }
 
     /** The channels of exec and attach. An empty message informs the client that its command has started. */

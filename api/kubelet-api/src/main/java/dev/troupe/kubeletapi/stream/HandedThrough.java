@@ -4,6 +4,7 @@ import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpproxy.VertxInternals;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.UpgradablePosts;
+import dev.troupe.protocol.node.InputCheck;
 import io.netty.channel.Channel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -26,8 +27,10 @@ final class HandedThrough implements Tunnel.Traffic {
             Set.of("host", "authorization", "cookie", "content-length", "transfer-encoding", "expect", REVISION);
 
     private final RequestContext requestContext;
+    private final PodStreams.Callers callers;
 
-    HandedThrough(RequestContext requestContext) {
+    HandedThrough(RequestContext requestContext, PodStreams.Callers callers) {
+        this.callers = callers;
         this.requestContext = requestContext;
     }
 
@@ -47,7 +50,7 @@ final class HandedThrough implements Tunnel.Traffic {
     }
 
     @Override
-    public void begin(NetSocket backend, ResponseHead answer, Buffer early) {
+    public void begin(NetSocket backend, ResponseHead answer, Buffer early, InputCheck input) {
         HttpServerResponse response = requestContext.request().response();
         answer.headers().forEach(header -> response.headers().add(header.getKey(), header.getValue()));
         requestContext.request().toNetSocket().onComplete(upgraded -> {
@@ -57,14 +60,16 @@ final class HandedThrough implements Tunnel.Traffic {
                 backend.close();
                 return;
             }
-            join(upgraded.result(), backend, answer.header("X-Stream-Protocol-Version"), early);
+            NetSocket client = upgraded.result();
+            String protocol = answer.header("X-Stream-Protocol-Version");
+            StreamRelay.Protocol unchanged = protocol.equals(Channels.PORT_FORWARD)
+                    ? new UnreadBytes(client::write, backend)
+                    : new SpdyCommand(client, backend, hasStatus(protocol), callers, input);
+            join(client, backend, unchanged, early);
         });
     }
 
-    private static void join(NetSocket client, NetSocket backend, String protocol, Buffer early) {
-        StreamRelay.Protocol unchanged = protocol.equals(Channels.PORT_FORWARD)
-                ? new UnreadBytes(client::write, backend)
-                : new SpdyCommand(client, backend, hasStatus(protocol));
+    private static void join(NetSocket client, NetSocket backend, StreamRelay.Protocol unchanged, Buffer early) {
         StreamRelay relay = new StreamRelay(new RawClient(client), backend, _ -> unchanged);
         if (VertxInternals.findChannel(client) instanceof Channel channel) {
             LingeringClose.install(

@@ -20,12 +20,22 @@ import org.slf4j.LoggerFactory;
 public final class PodStreams {
     private static final Logger LOG = LoggerFactory.getLogger(PodStreams.class);
 
+    /** Who sends the requests. */
+    public enum Callers {
+        /** Programs such as kubectl. */
+        API_CLIENTS,
+        /** They take the first data on a command's stream for errors as its whole result. */
+        API_SERVERS
+    }
+
+    private final Callers callers;
     private final PodAccess pods;
     private final Dialer dialer;
     private final Duration streamTimeout;
 
     /** @param streamTimeout how long a runtime may take to accept the streams of a WebSocket's channels */
-    public PodStreams(PodAccess pods, Dialer dialer, Duration streamTimeout) {
+    public PodStreams(Callers callers, PodAccess pods, Dialer dialer, Duration streamTimeout) {
+        this.callers = callers;
         this.streamTimeout = streamTimeout;
         this.pods = pods;
         this.dialer = dialer;
@@ -53,7 +63,7 @@ public final class PodStreams {
         }
         Tunnel.Traffic traffic = WebSockets.isAskedFor(http)
                 ? new MessageTraffic(wanted, requestContext, streamTimeout)
-                : new HandedThrough(requestContext);
+                : new HandedThrough(requestContext, callers);
         pods.stream(wanted)
                 .whenComplete((target, failure) -> requestContext.context().runOnContext(ignored -> {
                     if (failure != null) {

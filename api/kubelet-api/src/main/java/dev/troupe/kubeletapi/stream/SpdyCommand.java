@@ -6,6 +6,7 @@ import static dev.troupe.kubeletapi.stream.SpdyFrames.isControl;
 import static dev.troupe.kubeletapi.stream.SpdyFrames.isLast;
 import static dev.troupe.kubeletapi.stream.SpdyFrames.isWhole;
 
+import dev.troupe.protocol.node.InputCheck;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Passes the SPDY of exec or attach through, and makes sure that the client gets a result. kubectl takes a connection that just
  * ends for a success, so a failure is sent in the runtime's place. That needs the number of the stream for errors, and a client
  * that has got only whole frames.
+ *
+ * <p>That failure cannot be sent if this process dies, and does not reach a client that is behind when the server stops. So the result
+ * begins with a space, which is sent at the start. kubectl accepts it before a Status, and fails if no Status follows.
  */
 final class SpdyCommand implements StreamRelay.Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(SpdyCommand.class);
@@ -29,6 +33,7 @@ final class SpdyCommand implements StreamRelay.Protocol {
     private static final int MAX_OPENING_BYTES = 16 * 1024;
 
     private static final int TYPE_OFFSET = 2;
+    private static final int SYN_REPLY = 2;
     private static final int RST_STREAM = 3;
     private static final int GOAWAY = 7;
 
@@ -43,6 +48,8 @@ final class SpdyCommand implements StreamRelay.Protocol {
     private final NetSocket client;
     private final NetSocket backend;
     private final boolean endsWithStatus;
+    private final boolean beginsResultEarly;
+    private final InputCheck input;
     private final EmbeddedChannel opening = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     private State state = State.OPENING;
     private int openingBytes;
@@ -50,10 +57,12 @@ final class SpdyCommand implements StreamRelay.Protocol {
     private Buffer partialFrame = Buffer.buffer();
 
     /** @param endsWithStatus whether the protocol also reports a success; older ones just close the stream for errors */
-    SpdyCommand(NetSocket client, NetSocket backend, boolean endsWithStatus) {
+    SpdyCommand(NetSocket client, NetSocket backend, boolean endsWithStatus, PodStreams.Callers callers, InputCheck input) {
         this.client = client;
         this.backend = backend;
         this.endsWithStatus = endsWithStatus;
+        this.beginsResultEarly = endsWithStatus && callers == PodStreams.Callers.API_CLIENTS;
+        this.input = input;
     }
 
     @Override
@@ -97,12 +106,17 @@ final class SpdyCommand implements StreamRelay.Protocol {
         }
         Buffer frames = partialFrame.appendBuffer(bytes);
         int start = 0;
+        boolean isErrorStreamAccepted = false;
         while (isWhole(frames, start) && !concernsResult(frames, start)) {
+            isErrorStreamAccepted |= isControlOfErrorStream(SYN_REPLY, frames, start);
             start += frameBytes(frames, start);
         }
         if (start > 0) {
             client.write(frames.slice(0, start));
             partialFrame = frames.getBuffer(start, frames.length());
+        }
+        if (isErrorStreamAccepted && beginsResultEarly) {
+            client.write(SpdyFrames.data(errorStream, Buffer.buffer(" ")));
         }
         if (isWhole(partialFrame, 0)) {
             settle(partialFrame);
@@ -111,7 +125,15 @@ final class SpdyCommand implements StreamRelay.Protocol {
 
     /** @param frames begin with the result, or with the end of the stream for errors */
     private void settle(Buffer frames) {
-        boolean isResult = !isControl(frames, 0) && frameBytes(frames, 0) > HEADER_BYTES;
+        int end = frameBytes(frames, 0);
+        boolean isResult = !isControl(frames, 0) && end > HEADER_BYTES;
+        boolean isSuccess = isResult ? Channels.isSuccess(frames.slice(HEADER_BYTES, end)) : !endsWithStatus;
+        boolean isInputWhole = input.stayedOpen();
+        if (isSuccess && !isInputWhole) {
+            failIfIncomplete(Channels.INPUT_UNCONFIRMED);
+            client.write(frames.slice(isResult ? end : 0, frames.length()));
+            return;
+        }
         if (endsWithStatus && !isResult) {
             failIfIncomplete(Channels.NO_RESULT);
         }
@@ -137,10 +159,15 @@ final class SpdyCommand implements StreamRelay.Protocol {
 
     private boolean concernsResult(Buffer frames, int start) {
         if (isControl(frames, start)) {
-            int type = frames.getUnsignedShort(start + TYPE_OFFSET);
-            return type == GOAWAY || (type == RST_STREAM && frames.getInt(start + HEADER_BYTES) == errorStream);
+            return frames.getUnsignedShort(start + TYPE_OFFSET) == GOAWAY || isControlOfErrorStream(RST_STREAM, frames, start);
         }
         boolean hasData = frameBytes(frames, start) > HEADER_BYTES;
         return frames.getInt(start) == errorStream && (hasData || isLast(frames, start));
+    }
+
+    private boolean isControlOfErrorStream(int type, Buffer frames, int start) {
+        return isControl(frames, start)
+                && frames.getUnsignedShort(start + TYPE_OFFSET) == type
+                && frames.getInt(start + HEADER_BYTES) == errorStream;
     }
 }

@@ -1,5 +1,7 @@
 package dev.troupe.kubeletapi.stream;
 
+import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.RuntimeStream;
 import java.net.URI;
 
 /** The HTTP server and URI for a stream of a pod. */
@@ -11,21 +13,28 @@ public sealed interface StreamTarget {
     /** Path and query, encoded. */
     String uri();
 
+    /** Only the pod's own node can check the input. */
+    default InputCheck input() {
+        return InputCheck.NONE;
+    }
+
     /** {@code host:port}, as in URLs. */
     default String authority() {
         return (host().indexOf(':') < 0 ? host() : '[' + host() + ']') + ':' + port();
     }
 
     /** The streaming server of the container runtime on this machine. */
-    record Runtime(String host, int port, String uri) implements StreamTarget {
+    record Runtime(String host, int port, String uri, InputCheck input) implements StreamTarget {
         private static final int HTTP_PORT = 80;
 
-        static Runtime of(URI uri) {
+        static Runtime of(RuntimeStream stream) {
+            URI uri = stream.uri();
             String path = uri.getRawPath() == null || uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
             return new Runtime(
                     uri.getHost(),
                     uri.getPort() < 0 ? HTTP_PORT : uri.getPort(),
-                    uri.getRawQuery() == null ? path : path + '?' + uri.getRawQuery());
+                    uri.getRawQuery() == null ? path : path + '?' + uri.getRawQuery(),
+                    stream.input());
         }
     }
 

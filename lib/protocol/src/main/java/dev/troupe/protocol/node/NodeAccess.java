@@ -7,7 +7,6 @@ import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.usage.UsageQuery;
 import dev.troupe.protocol.usage.UsageTable;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,7 +24,7 @@ public interface NodeAccess {
      * Returns the URL at which the pod's runtime serves the requested stream. The API server forwards the client's
      * upgraded connection to it byte by byte; this JVM can reach it.
      */
-    CompletionStage<URI> stream(StreamRequest request);
+    CompletionStage<RuntimeStream> stream(StreamRequest request);
 
     /**
      * Returns the log of a container as chunks of text. It ends when the log ends, or never if the request follows it.

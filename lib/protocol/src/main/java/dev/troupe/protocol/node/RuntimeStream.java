@@ -1,0 +1,10 @@
+package dev.troupe.protocol.node;
+
+import java.net.URI;
+
+/** A stream that a container runtime is ready to serve at this URL. */
+public record RuntimeStream(URI uri, InputCheck input) {
+    public static RuntimeStream unchecked(URI uri) {
+        return new RuntimeStream(uri, InputCheck.NONE);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.troupe.node.adapter;
+
+import dev.troupe.protocol.node.InputCheck;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.ClosedWatchServiceException;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchEvent;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Notices the folder that containerd creates for the pipes of an exec, in the containers for which an exec with input was requested. */
+final class ExecWatch implements AutoCloseable {
+    /** containerd waits a minute for the connection of an exec, and half a minute for its streams. The rest is for a busy machine. */
+    private static final Duration WATCH_PERIOD = Duration.ofMinutes(5);
+
+    /** Gets a new folder on a thread of its own. */
+    interface Listener {
+        /** @param onFinished to be called if the process's output was held until its end, before it is released */
+        void appeared(String containerId, Path folder, Runnable onFinished);
+    }
+
+    private record Watched(String containerId, Path processes, HeldExecs execs, long lastRequestNanos) {}
+
+    private final Listener listener;
+    private final Map<WatchKey, Watched> containers = new HashMap<>();
+    private @Nullable WatchService service;
+
+    ExecWatch(Listener listener) {
+        this.listener = listener;
+    }
+
+    /** @param processes has a folder for each process of the container */
+    synchronized InputCheck expect(String containerId, Path processes) throws IOException {
+        WatchKey key = processes.register(started(), StandardWatchEventKinds.ENTRY_CREATE);
+        Watched before = containers.get(key);
+        HeldExecs execs = before == null ? new HeldExecs() : before.execs();
+        containers.put(key, new Watched(containerId, processes, execs, System.nanoTime()));
+        return execs.expect();
+    }
+
+    private WatchService started() throws IOException {
+        if (service == null) {
+            WatchService created = FileSystems.getDefault().newWatchService();
+            Thread.ofPlatform().daemon().name("exec-watch").start(() -> run(created));
+            service = created;
+        }
+        return service;
+    }
+
+    private void run(WatchService events) {
+        try {
+            while (true) {
+                WatchKey key = events.poll(1, TimeUnit.MINUTES);
+                if (key != null) {
+                    report(key);
+                }
+                forgetIdleContainers();
+            }
+        } catch (ClosedWatchServiceException | InterruptedException closed) {
+            // The node stops.
+        }
+    }
+
+    private synchronized void report(WatchKey key) {
+        Watched container = containers.get(key);
+        for (WatchEvent<?> event : key.pollEvents()) {
+            if (container != null && event.context() instanceof Path name) {
+                long number = container.execs().appeared();
+                Runnable onFinished = () -> container.execs().finished(number);
+                Path folder = container.processes().resolve(name);
+                // A virtual thread could wait for a carrier while the process starts.
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("exec-input")
+                        .start(() -> listener.appeared(container.containerId(), folder, onFinished));
+            }
+        }
+        key.reset();
+    }
+
+    private synchronized void forgetIdleContainers() {
+        for (var entry : Map.copyOf(containers).entrySet()) {
+            if (System.nanoTime() - entry.getValue().lastRequestNanos() > WATCH_PERIOD.toNanos()) {
+                entry.getKey().cancel();
+                containers.remove(entry.getKey());
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            if (service != null) {
+                service.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

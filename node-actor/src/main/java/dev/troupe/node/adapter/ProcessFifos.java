@@ -1,0 +1,117 @@
+package dev.troupe.node.adapter;
+
+import dev.troupe.host.libc.Descriptor;
+import dev.troupe.host.libc.Libc;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The named pipes between containerd and its shim for one process. containerd removes their folder when it has finished with the process.
+ * No method blocks.
+ *
+ * @param id that of the exec, or of the container for its main process
+ */
+record ProcessFifos(Path folder, String id) {
+    private static final String STDIN = "-stdin";
+    private static final String STDOUT = "-stdout";
+    private static final String STDERR = "-stderr";
+    private static final int O_RDONLY = 0;
+    private static final int O_WRONLY = 1;
+    private static final int O_NONBLOCK = 0x800;
+    private static final int PIPE_BYTES = 64 * 1024;
+
+    /** While these ends are open, containerd sees no end of the process's output. */
+    record OutputHold(Descriptor stdout, Descriptor stderr) implements AutoCloseable {
+        @Override
+        public void close() {
+            stdout.close();
+            stderr.close();
+        }
+    }
+
+    /** Empty if the folder is gone, or containerd has not yet created the last of the pipes. */
+    static Optional<ProcessFifos> in(Path folder) {
+        for (String name : names(folder)) {
+            if (name.endsWith(STDERR)) {
+                return Optional.of(new ProcessFifos(folder, name.substring(0, name.length() - STDERR.length())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @param processes has a folder for each process of the container */
+    static Optional<ProcessFifos> ofMainProcess(Path processes, String containerId) {
+        for (String name : names(processes)) {
+            ProcessFifos fifos = new ProcessFifos(processes.resolve(name), containerId);
+            if (Files.exists(fifos.path(STDOUT))) {
+                return Optional.of(fifos);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String[] names(Path folder) {
+        String[] names = folder.toFile().list();
+        return names == null ? new String[0] : names;
+    }
+
+    boolean exist() {
+        return Files.exists(folder);
+    }
+
+    boolean hasInput() {
+        return Files.exists(path(STDIN));
+    }
+
+    /** Empty if containerd does not read both outputs: it has not begun yet, or has seen the end of one. */
+    Optional<OutputHold> holdOutput() {
+        Optional<Descriptor> stdout = open(STDOUT, O_WRONLY);
+        Optional<Descriptor> stderr = open(STDERR, O_WRONLY);
+        if (stdout.isPresent() && stderr.isPresent()) {
+            return Optional.of(new OutputHold(stdout.get(), stderr.get()));
+        }
+        stdout.ifPresent(Descriptor::close);
+        stderr.ifPresent(Descriptor::close);
+        return Optional.empty();
+    }
+
+    /** Whether containerd has passed on all output, also that of the process's children. */
+    boolean hasOutputEnded() {
+        return !hasReader(STDOUT) && !hasReader(STDERR);
+    }
+
+    private boolean hasReader(String suffix) {
+        Optional<Descriptor> writer = open(suffix, O_WRONLY);
+        writer.ifPresent(Descriptor::close);
+        return writer.isPresent();
+    }
+
+    /** Empties the pipe of the input. */
+    void discardInput() {
+        Optional<Descriptor> input = open(STDIN, O_RDONLY);
+        if (input.isEmpty()) {
+            return;
+        }
+        try (Descriptor reader = input.get();
+                Arena memory = Arena.ofConfined()) {
+            MemorySegment discarded = memory.allocate(PIPE_BYTES);
+            int count;
+            do {
+                count = Libc.read(reader.number(), discarded);
+            } while (count > 0);
+        }
+    }
+
+    /** Without blocking, a pipe can be opened for writing only if it has a reader. */
+    private Optional<Descriptor> open(String suffix, int mode) {
+        int number = Libc.openat(Libc.AT_FDCWD, path(suffix).toString(), mode | O_NONBLOCK | Libc.O_CLOEXEC);
+        return number < 0 ? Optional.empty() : Optional.of(new Descriptor(number));
+    }
+
+    private Path path(String suffix) {
+        return folder.resolve(id + suffix);
+    }
+}
