@@ -3,6 +3,7 @@ package dev.troupe.history.recording;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.host.file.StrictGzipInputStream;
 import dev.troupe.protocol.history.RecordingHeader;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /** Reads a recording, which anybody may have written (docs/reference/recording-format.md). */
@@ -62,7 +62,7 @@ public final class RecordingFile {
     private InputStream open() throws IOException {
         InputStream packed = Files.newInputStream(file);
         try {
-            return new GZIPInputStream(packed, BUFFER_BYTES);
+            return new StrictGzipInputStream(packed);
         } catch (IOException e) {
             packed.close();
             if (!(e instanceof ZipException)) {
@@ -143,6 +143,7 @@ public final class RecordingFile {
                         throw new IllegalArgumentException("it is not a JSON object");
                     }
                     if (line.has("end")) {
+                        requireEnd(lines, number);
                         return recording;
                     }
                     recording.add(line);
@@ -152,6 +153,13 @@ public final class RecordingFile {
             }
         }
         throw new EOFException();
+    }
+
+    private void requireEnd(BufferedReader lines, long lastLine) throws IOException {
+        if (lines.read() != -1) {
+            throw new IOException(file + " has data after its end in line " + lastLine
+                    + ". It is damaged, or several files were joined");
+        }
     }
 
     private void checkLine(int bytes) throws IOException {

@@ -46,6 +46,21 @@ final class RecordingFileTest {
     }
 
     @Test
+    void refusesAnythingAfterTheEnd() throws IOException {
+        String joined = "has data after its end in line 3. It is damaged, or several files were joined";
+        assertRefused(followedBy(recording.packed()), joined);
+        assertRefused(followedBy(pack("\n")), joined);
+        assertRefused(followedBy("notes".getBytes(StandardCharsets.UTF_8)), "is damaged: data follows the end");
+    }
+
+    private byte[] followedBy(byte[] rest) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.write(recording.packed());
+        file.write(rest);
+        return file.toByteArray();
+    }
+
+    @Test
     void refusesChangedBytes() throws IOException {
         byte[] bytes = recording.packed();
         bytes[bytes.length - 6] ^= 1;

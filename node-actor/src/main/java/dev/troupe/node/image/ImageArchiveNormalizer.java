@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,24 +42,41 @@ public record ImageArchiveNormalizer(Path file, List<String> names, String direc
 
     /** @throws IOException also if the file is not an image archive or contains no image */
     public static ImageArchiveNormalizer read(Path file) throws IOException {
+        Optional<ImageArchiveNormalizer> oci = Optional.empty();
         Optional<ImageArchiveNormalizer> docker = Optional.empty();
-        try (TarArchiveInputStream tar = new TarArchiveInputStream(open(file))) {
+        // With a larger block, the reader would skip data after the archive's end.
+        try (InputStream in = open(file);
+                TarArchiveInputStream tar = new TarArchiveInputStream(in, TarConstants.DEFAULT_RCDSIZE)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 switch (name(entry)) {
-                    case OCI_DIRECTORY -> {
-                        return of(file, OCI_DIRECTORY, ArchiveIndex.ofOci(small(tar, entry), baseName(file)));
+                    case OCI_DIRECTORY ->
+                        oci = Optional.of(of(file, OCI_DIRECTORY, ArchiveIndex.ofOci(small(tar, entry), baseName(file))));
+                    case DOCKER_DIRECTORY -> {
+                        // Newer Docker versions write both; the other file has more information.
+                        if (oci.isEmpty()) {
+                            docker = Optional.of(of(file, DOCKER_DIRECTORY, ArchiveIndex.ofDocker(small(tar, entry), baseName(file))));
+                        }
                     }
-                    // Newer Docker versions write both; the other file has more information.
-                    case DOCKER_DIRECTORY ->
-                        docker = Optional.of(
-                                of(file, DOCKER_DIRECTORY, ArchiveIndex.ofDocker(small(tar, entry), baseName(file))));
                     default -> {}
                 }
             }
+            requireOnlyPadding(in);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw noArchive(file, Failures.text(e), e);
         }
+        if (oci.isPresent()) {
+            return oci.get();
+        }
         return docker.orElseThrow(() -> noArchive(file, "it contains neither index.json nor manifest.json", null));
+    }
+
+    /** containerd would load the images before the end mark, and ignore the others. */
+    private static void requireOnlyPadding(InputStream rest) throws IOException {
+        for (byte[] bytes = rest.readNBytes(BUFFER_BYTES); bytes.length > 0; bytes = rest.readNBytes(BUFFER_BYTES)) {
+            if (!Arrays.equals(bytes, new byte[bytes.length])) {
+                throw new IOException("data follows its end. It is damaged, or several archives were joined");
+            }
+        }
     }
 
     private static IOException noArchive(Path file, String why, @Nullable Exception cause) {

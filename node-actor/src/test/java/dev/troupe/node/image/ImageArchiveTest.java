@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
@@ -144,6 +145,14 @@ class ImageArchiveTest {
 
         assertThatThrownBy(() -> ImageArchiveNormalizer.read(text)).hasMessageContaining("notes.txt is neither");
         assertThatThrownBy(() -> ImageArchiveNormalizer.read(empty)).hasMessageContaining("empty is neither");
+    }
+
+    @Test
+    void joinedArchivesAreRefused() throws IOException {
+        Path file = Files.write(directory.resolve("both.tar"), archive());
+        Files.write(file, archive(), StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> ImageArchiveNormalizer.read(file)).hasMessageContaining("several archives were joined");
     }
 
     private static byte[] archive() throws IOException {

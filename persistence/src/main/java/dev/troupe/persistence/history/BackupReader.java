@@ -1,7 +1,9 @@
 package dev.troupe.persistence.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.host.file.StrictGzipInputStream;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,7 +16,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,7 @@ final class BackupReader implements AutoCloseable {
     /**
      * The next row; null at the end of a complete backup.
      *
-     * @throws IOException if the backup ends too early or is damaged
+     * @throws IOException if the backup ends too early, is damaged, or has data after its end
      */
     @Nullable
     JsonNode row() throws IOException {
@@ -106,6 +107,9 @@ final class BackupReader implements AutoCloseable {
         if (node.path("rows").asLong() != rows || !Json.text(node, "sha256").equals(sum)) {
             throw new IOException("the backup is damaged: its checksum does not match its " + rows + " rows");
         }
+        if (line() != null) {
+            throw new IOException("data follows the end of the backup. It is damaged, or several files were joined");
+        }
         return null;
     }
 
@@ -118,7 +122,7 @@ final class BackupReader implements AutoCloseable {
 
     private static InputStream unzip(InputStream source) throws IOException {
         try {
-            return new GZIPInputStream(source);
+            return new StrictGzipInputStream(source);
         } catch (EOFException | ZipException e) {
             throw new IOException("not a backup: it is no gzip file", e);
         }
@@ -130,7 +134,7 @@ final class BackupReader implements AutoCloseable {
         } catch (EOFException e) {
             throw new IOException("the backup ends too early", e);
         } catch (ZipException e) {
-            throw new IOException("the backup is damaged", e);
+            throw new IOException("the backup is damaged: " + Failures.text(e), e);
         }
     }
 
