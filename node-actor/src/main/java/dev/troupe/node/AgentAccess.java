@@ -27,7 +27,6 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.metrics.NodeStats;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.node.DumpRequest;
-import dev.troupe.protocol.node.InputCheck;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.RuntimeStream;
@@ -132,13 +131,11 @@ public final class AgentAccess implements NodeAccess {
                         case StreamRequest.Exec exec ->
                             running(pod, exec.container()).thenCompose(id -> exec(id, exec));
                         case StreamRequest.Attach attach ->
-                            running(pod, attach.container())
-                                    .thenCompose(id -> runtime.attach(
-                                            id,
-                                            streams(attach.stdin(), attach.stdout(), attach.stderr(), attach.tty())))
-.thenApply(RuntimeStream::unchecked);
+                            running(pod, attach.container()).thenCompose(id -> attach(id, attach));
                         case StreamRequest.PortForward forward ->
-                            sandbox(pod).thenCompose(id -> runtime.portForward(id, forward.ports())).thenApply(RuntimeStream::unchecked);
+                            sandbox(pod)
+                                    .thenCompose(id -> runtime.portForward(id, forward.ports()))
+                                    .thenApply(RuntimeStream::unchecked);
                     });
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
@@ -147,11 +144,16 @@ public final class AgentAccess implements NodeAccess {
 
     private CompletionStage<RuntimeStream> exec(String containerId, StreamRequest.Exec exec) {
         Streams streams = streams(exec.stdin(), exec.stdout(), exec.stderr(), exec.tty());
-        CompletionStage<InputCheck> input = exec.stdin() && !exec.tty()
-                ? runtime.keepInputOfNextExec(containerId)
-                : CompletableFuture.completedFuture(InputCheck.NONE);
-        return input.thenCompose(check ->
-                runtime.exec(containerId, exec.command(), streams).thenApply(uri -> new RuntimeStream(uri, check)));
+        return runtime.prepareExec(containerId, streams)
+                .thenCompose(check -> runtime.exec(containerId, exec.command(), streams)
+                        .thenApply(uri -> new RuntimeStream(uri, check)));
+    }
+
+    private CompletionStage<RuntimeStream> attach(String containerId, StreamRequest.Attach attach) {
+        Streams streams = streams(attach.stdin(), attach.stdout(), attach.stderr(), attach.tty());
+        return runtime.prepareAttach(containerId, streams)
+                .thenCompose(
+                        check -> runtime.attach(containerId, streams).thenApply(uri -> new RuntimeStream(uri, check)));
     }
 
     @Override

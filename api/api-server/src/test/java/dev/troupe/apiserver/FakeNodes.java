@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.metrics.NodeUsage;
-import dev.troupe.protocol.node.InputCheck;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.node.NodeAccess;
 import dev.troupe.protocol.node.RuntimeStream;
+import dev.troupe.protocol.node.StreamCheck;
 import dev.troupe.protocol.usage.UsageQuery;
 import dev.troupe.protocol.usage.UsageTable;
 import java.io.ByteArrayInputStream;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** A node whose streams and logs the test provides. */
 public final class FakeNodes implements NodeAccess {
     public volatile @Nullable URI stream;
-    public volatile InputCheck input = InputCheck.NONE;
+    public volatile StreamCheck check = StreamCheck.NONE;
     public volatile Flow.@Nullable Publisher<ByteBuffer> log;
     /** If set, returned instead of streams and logs. */
     public volatile @Nullable ApiException refusal;
@@ -85,7 +85,7 @@ public final class FakeNodes implements NodeAccess {
         ApiException refused = refusal;
         return target == null || refused != null
                 ? CompletableFuture.failedFuture(refused != null ? refused : ApiException.notFound(request.pod()))
-                : CompletableFuture.completedFuture(new RuntimeStream(target, input));
+                : CompletableFuture.completedFuture(new RuntimeStream(target, check));
     }
 
     @Override

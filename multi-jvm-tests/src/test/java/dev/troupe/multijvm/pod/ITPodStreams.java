@@ -133,6 +133,46 @@ class ITPodStreams {
     }
 
     @Test
+    void aCommandThatClosesItsOutputGetsAllItsInput(Workspace workspace) {
+        workspace.apply(SLEEPER);
+        workspace.awaitReady("sleeper");
+        for (String input : List.of("a line\n", "a line\n".repeat(1_000_000))) {
+            Kubectl.Result result = workspace
+                    .kubectl()
+                    .attempt(input, "exec", "-i", "sleeper", "--", "sh", "-c", "exec cat > /tmp/file");
+            assertThat(result.exitCode()).as(result.all()).isZero();
+            assertThat(workspace.shell("sleeper", "wc -c < /tmp/file").strip())
+                    .isEqualTo(Integer.toString(input.length()));
+        }
+    }
+
+    @Test
+    void aCommandMayLeaveALargeInputUnread(Workspace workspace) {
+        workspace.apply(SLEEPER);
+        workspace.awaitReady("sleeper");
+        String input = "a line\n".repeat(1_000_000);
+        assertThat(workspace.kubectl().attempt(input, "exec", "-i", "sleeper", "--", "head", "-1"))
+                .extracting(Kubectl.Result::exitCode, Kubectl.Result::out)
+                .containsExactly(0, "a line\n");
+    }
+
+    @Test
+    void aContainerThatClosesItsOutputGetsAllItsInput(Workspace workspace) {
+        workspace.apply(printing("exec wc -c > /dev/termination-log")
+                        .replace("terminationGracePeriodSeconds: 0", "restartPolicy: Never")
+                + "    stdin: true\n    stdinOnce: true\n");
+        workspace.awaitReady("sleeper");
+        Kubectl.Result result = workspace.kubectl().attempt("a line\n".repeat(1_000_000), "attach", "-i", "sleeper");
+        assertThat(result.exitCode()).as(result.all()).isZero();
+        workspace.awaitPhase("sleeper", "Succeeded");
+        assertThat(workspace
+                        .kubectl()
+                        .run("get", "pod", "sleeper", "-o", "jsonpath={..terminated.message}")
+                        .strip())
+                .isEqualTo("7000000");
+    }
+
+    @Test
     void execAtATerminalIsInteractive(Workspace workspace) {
         workspace.apply(SLEEPER);
         workspace.awaitReady("sleeper");

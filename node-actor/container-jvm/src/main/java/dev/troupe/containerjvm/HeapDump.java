@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +31,8 @@ import org.slf4j.LoggerFactory;
 final class HeapDump implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeapDump.class);
     private static final String SUFFIX = ".heap";
-    private static final String MAIN = "heap";
-    private static final String OBJECTS = "heap.p0";
+    static final String MAIN = "heap";
+    static final String OBJECTS = "heap.p0";
     private static final int LAST_RECORD_BYTES = 9;
     private static final int PRIVATE = 0600;
 
@@ -42,6 +43,7 @@ final class HeapDump implements AutoCloseable {
     private final List<FileChannel> writers = new ArrayList<>();
 
     private final List<FileChannel> readers = new ArrayList<>();
+    private @Nullable PipeGuard guard;
 
     HeapDump(AttachedJvm jvm) {
         this.jvm = jvm;
@@ -52,15 +54,9 @@ final class HeapDump implements AutoCloseable {
     List<DumpFile.Part> take(DumpFile main, DumpFile objects, long maxBytes) throws IOException, InterruptedException {
         // More writers would put files of their own beside the pipes. Java 17 has only one.
         String options = jvm.run("help GC.heap_dump").contains("-parallel") ? "-overwrite -parallel=1" : "-overwrite";
-        removePipes(tmp);
-        String name = tmp.ownName(SUFFIX);
-        tmp.asUser(() -> Files.createDirectory(tmp.path(name)));
-        List<Future<Boolean>> copies;
-        try (Descriptor folder = tmp.directory().within(name)) {
-            copies = List.of(copy(folder, MAIN, main, maxBytes), copy(folder, OBJECTS, objects, maxBytes));
-        }
-        String answer = jvm.run("GC.heap_dump " + options + " /tmp/" + name + '/' + MAIN);
-        closeAll(writers);
+        List<Future<Boolean>> copies = openPipes(main, objects, maxBytes);
+        String answer = jvm.run("GC.heap_dump " + options + " /tmp/" + tmp.ownName(SUFFIX) + '/' + MAIN);
+        closeWriters();
         try {
             for (Future<Boolean> copy : copies) {
                 copy.get();
@@ -78,16 +74,33 @@ final class HeapDump implements AutoCloseable {
                 new DumpFile.Part(main, lastRecord, main.bytes()));
     }
 
-    private Future<Boolean> copy(Descriptor folder, String pipeName, DumpFile to, long maxBytes) throws IOException {
+    /** Returns the tasks that copy the content of the pipes. */
+    List<Future<Boolean>> openPipes(DumpFile main, DumpFile objects, long maxBytes) throws IOException {
+        removePipes(tmp);
+        String name = tmp.ownName(SUFFIX);
+        tmp.asUser(() -> Files.createDirectory(tmp.path(name)));
+        try (Descriptor folder = tmp.directory().within(name);
+                Descriptor mainPipe = createPipe(folder, MAIN);
+                Descriptor objectsPipe = createPipe(folder, OBJECTS)) {
+            guard = new PipeGuard(tmp, name, folder, mainPipe, objectsPipe);
+            return List.of(copy(mainPipe, main, maxBytes), copy(objectsPipe, objects, maxBytes));
+        }
+    }
+
+    private Descriptor createPipe(Descriptor folder, String pipeName) throws IOException {
         Path path = folder.path().resolve(pipeName);
         tmp.asUser(() -> Libc.check(Libc.mkfifo(path, PRIVATE), "cannot create a pipe in /tmp"));
-        try (Descriptor pipe = folder.within(pipeName)) {
-            if (!pipe.isPipe()) {
-                throw new IOException("the container has replaced the pipe of the dump");
-            }
-            writers.add(openBothEnds(pipe));
-            readers.add(FileChannel.open(pipe.path()));
+        Descriptor pipe = folder.within(pipeName);
+        if (!pipe.isPipe()) {
+            pipe.close();
+            throw new IOException("the container has replaced the pipe of the dump");
         }
+        return pipe;
+    }
+
+    private Future<Boolean> copy(Descriptor pipe, DumpFile to, long maxBytes) throws IOException {
+        writers.add(openBothEnds(pipe));
+        readers.add(FileChannel.open(pipe.path()));
         FileChannel reader = readers.getLast();
         FutureTask<Boolean> copy = new FutureTask<>(() -> {
             try {
@@ -148,9 +161,17 @@ final class HeapDump implements AutoCloseable {
         } catch (IOException e) {
             LOG.warn("cannot remove the pipes of a heap dump from a container: {}", Failures.text(e));
         } finally {
-            closeAll(writers);
+            closeWriters();
             closeAll(readers);
         }
+    }
+
+    /** The guard is a writer too. */
+    private void closeWriters() throws IOException {
+        if (guard != null) {
+            guard.close();
+        }
+        closeAll(writers);
     }
 
     private static void closeAll(List<FileChannel> channels) throws IOException {

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -196,6 +197,35 @@ class ITAttachedJvm {
             await().until(() -> waitsForAReader(process));
             HeapDump.removePipes(tmp);
             assertThat(dump.get()).doesNotContain("Heap dump file created");
+        }
+    }
+
+    /** The node dies at the worst time: the JVM has its command, and has opened neither pipe. */
+    @Test
+    void aJvmGoesOnWithoutANodeThatDiesDuringAHeapDump() throws Exception {
+        JvmProcess process = start(WRITABLE, "-ea");
+        Process node = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        DyingNode.class.getName(),
+                        process.directory().toString(),
+                        files.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(node.waitFor()).as(output).isZero();
+        try (AttachedJvm jvm = AttachedJvm.to(process, THREADS)) {
+            String pipe = "/tmp/" + jvm.tmp().ownName(".heap") + "/heap";
+            FutureTask<String> dump = new FutureTask<>(() -> jvm.run("GC.heap_dump -overwrite " + pipe));
+            Thread.ofPlatform().start(dump);
+            try {
+                assertThat(dump).succeedsWithin(Duration.ofMinutes(1));
+                await().untilAsserted(() ->
+                        assertThat(process.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*"));
+            } finally {
+                HeapDump.removePipes(jvm.tmp());
+            }
         }
     }
 

@@ -55,7 +55,7 @@ import dev.troupe.node.port.SandboxSummary;
 import dev.troupe.node.port.Streams;
 import dev.troupe.protocol.network.HostPorts;
 import dev.troupe.protocol.network.PodStartBarrier;
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,7 +83,7 @@ public final class CriRuntime implements ContainerRuntime {
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
     private final CriImages images;
     private final CriDialect dialect;
-    private final ContainerdInput input;
+    private final ContainerdStreams pipes;
 
     /** Connects lazily: the socket need not exist yet. The network plugins handle host ports. */
     public CriRuntime(Path socket) {
@@ -104,7 +104,7 @@ public final class CriRuntime implements ContainerRuntime {
         channel = new UnixSocketChannel(socket, new CriMetrics());
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
         images = new CriImages(channel, dialect);
-        input = new ContainerdInput(channel, dialect, this::details);
+        pipes = new ContainerdStreams(channel, dialect, this::details);
     }
 
     /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
@@ -203,7 +203,7 @@ public final class CriRuntime implements ContainerRuntime {
     public CompletionStage<Void> startContainer(String containerId) {
         StartContainerRequest request =
                 StartContainerRequest.newBuilder().setContainerId(containerId).build();
-        return input.start(containerId, () -> done(runtime(TIMEOUT).startContainer(request)));
+        return pipes.start(containerId, () -> done(runtime(TIMEOUT).startContainer(request)));
     }
 
     @Override
@@ -315,8 +315,13 @@ public final class CriRuntime implements ContainerRuntime {
     }
 
     @Override
-    public CompletionStage<InputCheck> keepInputOfNextExec(String containerId) {
-        return input.expectExec(containerId);
+    public CompletionStage<StreamCheck> prepareExec(String containerId, Streams streams) {
+        return pipes.prepareExec(containerId, streams);
+    }
+
+    @Override
+    public CompletionStage<StreamCheck> prepareAttach(String containerId, Streams streams) {
+        return pipes.prepareAttach(containerId, streams);
     }
 
     @Override
@@ -328,8 +333,7 @@ public final class CriRuntime implements ContainerRuntime {
                 .setStderr(streams.stderr())
                 .setTty(streams.tty())
                 .build();
-        return input.beforeAttach(containerId, streams)
-                .thenCompose(_ -> ask(runtime(TIMEOUT).attach(request), answer -> URI.create(answer.getUrl())));
+        return ask(runtime(TIMEOUT).attach(request), answer -> URI.create(answer.getUrl()));
     }
 
     @Override
@@ -378,7 +382,7 @@ public final class CriRuntime implements ContainerRuntime {
     @Override
     public void close() {
         channel.close();
-        input.close();
+        pipes.close();
     }
 
     private RuntimeServiceGrpc.RuntimeServiceFutureStub runtime(Duration limit) {

@@ -1,6 +1,6 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.ClosedWatchServiceException;
@@ -38,7 +38,7 @@ final class ExecWatch implements AutoCloseable {
     }
 
     /** @param processes has a folder for each process of the container */
-    synchronized InputCheck expect(String containerId, Path processes) throws IOException {
+    synchronized StreamCheck expect(String containerId, Path processes) throws IOException {
         WatchKey key = processes.register(started(), StandardWatchEventKinds.ENTRY_CREATE);
         Watched before = containers.get(key);
         HeldExecs execs = before == null ? new HeldExecs() : before.execs();

@@ -1,7 +1,8 @@
 package dev.troupe.node.adapter;
 
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -10,13 +11,17 @@ import java.util.TreeSet;
  * held every process, that leaves one for every stream. If it has missed one, a stream finds none.
  */
 final class HeldExecs {
+    private static final String LOSS =
+            "the command has exited with 0, but the container runtime may have dropped some of its input."
+                    + " The node was too busy to keep the input open";
+
     private final NavigableSet<Long> finished = new TreeSet<>();
     private long nextNumber;
 
     /** Precedes the request for an exec. */
-    synchronized InputCheck expect() {
+    synchronized StreamCheck expect() {
         long first = nextNumber;
-        return () -> takeFrom(first);
+        return () -> takeFrom(first) ? Optional.empty() : Optional.of(LOSS);
     }
 
     /** Returns the number of a process that has just appeared. */

@@ -50,11 +50,13 @@ public record ImageArchiveNormalizer(Path file, List<String> names, String direc
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 switch (name(entry)) {
                     case OCI_DIRECTORY ->
-                        oci = Optional.of(of(file, OCI_DIRECTORY, ArchiveIndex.ofOci(small(tar, entry), baseName(file))));
+                        oci = Optional.of(
+                                of(file, OCI_DIRECTORY, ArchiveIndex.ofOci(small(tar, entry), baseName(file))));
                     case DOCKER_DIRECTORY -> {
                         // Newer Docker versions write both; the other file has more information.
                         if (oci.isEmpty()) {
-                            docker = Optional.of(of(file, DOCKER_DIRECTORY, ArchiveIndex.ofDocker(small(tar, entry), baseName(file))));
+                            docker = Optional.of(of(
+                                    file, DOCKER_DIRECTORY, ArchiveIndex.ofDocker(small(tar, entry), baseName(file))));
                         }
                     }
                     default -> {}

@@ -1,6 +1,6 @@
 package dev.troupe.node.port;
 
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.time.Duration;
@@ -89,9 +89,14 @@ public interface ContainerRuntime extends AutoCloseable {
     /** The address that serves the upgraded connection for this exec. */
     CompletionStage<URI> exec(String containerId, List<String> command, Streams streams);
 
-    /** Must precede an exec with input and without a terminal, so that its input stays open until its process ends. */
-    default CompletionStage<InputCheck> keepInputOfNextExec(String containerId) {
-        return CompletableFuture.completedFuture(InputCheck.NONE);
+    /** Precedes {@link #exec}, so that the command's input stays open until it ends. */
+    default CompletionStage<StreamCheck> prepareExec(String containerId, Streams streams) {
+        return CompletableFuture.completedFuture(StreamCheck.NONE);
+    }
+
+    /** Precedes {@link #attach}. Fails if the runtime would drop the input. */
+    default CompletionStage<StreamCheck> prepareAttach(String containerId, Streams streams) {
+        return CompletableFuture.completedFuture(StreamCheck.NONE);
     }
 
     /** The address that serves the upgraded connection for this attach. */

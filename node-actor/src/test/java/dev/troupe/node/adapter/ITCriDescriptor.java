@@ -11,6 +11,7 @@ import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import dev.troupe.node.adapter.containerd.Envelope;
 import dev.troupe.node.adapter.containerd.TaskExit;
+import dev.troupe.node.adapter.containerd.WaitRequest;
 import dev.troupe.node.adapter.cri.VersionRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -46,6 +47,7 @@ class ITCriDescriptor {
         for (FileDescriptor ours : List.of(
                 VersionRequest.getDescriptor().getFile(),
                 Envelope.getDescriptor().getFile(),
+                WaitRequest.getDescriptor().getFile(),
                 TaskExit.getDescriptor().getFile())) {
             Map<String, String> declared = new HashMap<>();
             declarations(ours.toProto(), declared);

@@ -152,7 +152,8 @@ class ImageArchiveTest {
         Path file = Files.write(directory.resolve("both.tar"), archive());
         Files.write(file, archive(), StandardOpenOption.APPEND);
 
-        assertThatThrownBy(() -> ImageArchiveNormalizer.read(file)).hasMessageContaining("several archives were joined");
+        assertThatThrownBy(() -> ImageArchiveNormalizer.read(file))
+                .hasMessageContaining("several archives were joined");
     }
 
     private static byte[] archive() throws IOException {

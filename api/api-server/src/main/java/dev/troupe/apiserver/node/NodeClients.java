@@ -56,7 +56,11 @@ public final class NodeClients {
 
     /** Logs, exec, attach and port-forward for the pods of every node. */
     public PodStreams streams(NodeAccess local, ChangeFeed feed) {
-        return new PodStreams(PodStreams.Callers.API_CLIENTS, pods(local, feed), dialer(), link.settings().streamTimeout());
+        return new PodStreams(
+                PodStreams.Callers.API_CLIENTS,
+                pods(local, feed),
+                dialer(),
+                link.settings().streamTimeout());
     }
 
     /** The usage of every node. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -96,7 +97,7 @@ final class StreamEndsTest {
             assertThat(Arrays.mismatch(client.output.toByteArray(), dump))
                     .as("%s", route)
                     .isEqualTo(-1);
-            assertThat(client.result.toString()).as("%s", route).isEqualTo(SpdyRuntime.SUCCESS);
+            assertThat(client.result.toString()).as("%s", route).isEqualTo(success(route));
         }
     }
 
@@ -114,7 +115,7 @@ final class StreamEndsTest {
             client.send(input);
             client.readToTheEnd(() -> {});
             assertThat(client.output.toByteArray()).as("%s", route).isEqualTo(LINE);
-            assertThat(client.result.toString()).as("%s", route).isEqualTo(SpdyRuntime.SUCCESS);
+            assertThat(client.result.toString()).as("%s", route).isEqualTo(success(route));
         }
     }
 
@@ -210,6 +211,50 @@ final class StreamEndsTest {
         }
         assertThat(there.endpoint.stop().toCompletableFuture()).succeedsWithin(PATIENCE);
         assertThat(server.server.stop().toCompletableFuture()).succeedsWithin(PATIENCE);
+    }
+
+    /** kubectl takes an empty stream for errors for a success, and fails on any other content but a Status. */
+    @Test
+    void anSpdyClientThatIsBehindSeesNoSuccessWhenItsServerStops() throws Exception {
+        AtomicLong written = new AtomicLong();
+        runtime(command -> {
+            while (true) {
+                command.write(STDOUT, new byte[1 << 20]);
+                written.incrementAndGet();
+            }
+        });
+        StreamClient client = connect(new Route(Protocol.SPDY, "far"));
+        AtomicLong before = new AtomicLong();
+        await("the command has to wait")
+                .during(Duration.ofMillis(300))
+                .until(() -> before.getAndSet(written.get()) == written.get());
+        assertThat(server.server.stop().toCompletableFuture()).succeedsWithin(PATIENCE);
+        client.readToTheEnd(client::ping);
+        assertThat(client.result.toString()).isNotEmpty().doesNotContain("Success");
+    }
+
+    @Test
+    void aSuccessIsAFailureIfTheNodeKnowsOfALoss() throws Exception {
+        server.nodes.check = () -> Optional.of("some input was dropped");
+        there.pods.check = server.nodes.check;
+        String exitCode = "{\"status\":\"Failure\",\"reason\":\"NonZeroExitCode\"}";
+        for (Route route : ROUTES) {
+            runtime(command -> command.write(ERROR, SUCCESS));
+            StreamClient client = connect(route);
+            client.readToTheEnd(() -> {});
+            assertFailed(client, "some input was dropped");
+            assertThat(client.result.toString()).doesNotContain("Success");
+
+            runtime(command -> command.write(ERROR, exitCode.getBytes(StandardCharsets.UTF_8)));
+            StreamClient failed = connect(route);
+            failed.readToTheEnd(() -> {});
+            assertThat(failed.result.toString().strip()).as("%s", route).isEqualTo(exitCode);
+        }
+    }
+
+    /** Over SPDY, the result begins with one space, however many nodes the stream passes. */
+    private static String success(Route route) {
+        return route.protocol() == Protocol.SPDY ? " " + SpdyRuntime.SUCCESS : SpdyRuntime.SUCCESS;
     }
 
     /** A command that has begun its output, and waits. */

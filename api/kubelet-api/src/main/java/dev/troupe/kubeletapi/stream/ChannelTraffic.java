@@ -1,6 +1,6 @@
 package dev.troupe.kubeletapi.stream;
 
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Timer;
@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     private final SpdyClient spdy;
     private final SubProtocol protocol;
     private final Channels channels;
-    private final InputCheck input;
+    private final StreamCheck check;
     private final StreamRelay.End relay;
     private final boolean endsWithStatus;
     private final Set<Integer> unaccepted = new HashSet<>();
@@ -49,14 +50,14 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
             NetSocket backend,
             SubProtocol protocol,
             Channels channels,
-            InputCheck input,
+            StreamCheck check,
             StreamRelay.End relay) {
         this.vertx = vertx;
         this.client = client;
         this.spdy = new SpdyClient(backend::write, this);
         this.protocol = protocol;
         this.channels = channels;
-        this.input = input;
+        this.check = check;
         this.relay = relay;
         this.endsWithStatus =
                 protocol.endsWithStatus() && channels.spdyProtocol().equals(Channels.WITH_STATUS);
@@ -151,8 +152,9 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
             return;
         }
         boolean isResult = withoutResult.remove(channel.number());
-        if (isResult && !input.stayedOpen() && Channels.isSuccess(data)) {
-            fail(channel.number(), Channels.INPUT_UNCONFIRMED);
+        Optional<String> loss = isResult ? check.loss() : Optional.empty();
+        if (loss.isPresent() && Channels.isSuccess(data)) {
+            fail(channel.number(), loss.get());
         } else {
             protocol.send(client, channel.number(), data);
         }
@@ -164,8 +166,8 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
         // Protocols without a Status report a success by closing the stream for errors.
         if (!endsWithStatus && byStream.get(stream) instanceof Channels.Channel channel) {
             boolean isSuccess = withoutResult.remove(channel.number());
-            if (isSuccess && !input.stayedOpen()) {
-                fail(channel.number(), Channels.INPUT_UNCONFIRMED);
+            if (isSuccess) {
+                check.loss().ifPresent(loss -> fail(channel.number(), loss));
             }
         }
         if (awaited.remove(stream) && awaited.isEmpty()) {

@@ -22,8 +22,6 @@ record Channels(List<Channel> all, String spdyProtocol, String plainSpdyProtocol
     static final String TYPE = "streamtype";
     static final String ERROR_TYPE = "error";
     static final String NO_RESULT = "the container runtime has ended the stream without a result";
-    static final String INPUT_UNCONFIRMED = "the command has exited with 0, but the container runtime may have dropped some of its input."
-            + " The node was too busy to keep the input open";
 
     private static final int STDIN = 0;
     private static final int STDOUT = 1;

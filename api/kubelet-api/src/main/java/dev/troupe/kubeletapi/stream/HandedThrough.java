@@ -4,7 +4,7 @@ import dev.troupe.authorization.Impersonation;
 import dev.troupe.httpproxy.VertxInternals;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.UpgradablePosts;
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import io.netty.channel.Channel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
@@ -50,7 +50,7 @@ final class HandedThrough implements Tunnel.Traffic {
     }
 
     @Override
-    public void begin(NetSocket backend, ResponseHead answer, Buffer early, InputCheck input) {
+    public void begin(NetSocket backend, ResponseHead answer, Buffer early, StreamCheck check) {
         HttpServerResponse response = requestContext.request().response();
         answer.headers().forEach(header -> response.headers().add(header.getKey(), header.getValue()));
         requestContext.request().toNetSocket().onComplete(upgraded -> {
@@ -64,7 +64,7 @@ final class HandedThrough implements Tunnel.Traffic {
             String protocol = answer.header("X-Stream-Protocol-Version");
             StreamRelay.Protocol unchanged = protocol.equals(Channels.PORT_FORWARD)
                     ? new UnreadBytes(client::write, backend)
-                    : new SpdyCommand(client, backend, hasStatus(protocol), callers, input);
+                    : new SpdyCommand(client, backend, hasStatus(protocol), callers, check);
             join(client, backend, unchanged, early);
         });
     }

@@ -2,8 +2,8 @@ package dev.troupe.kubeletapi.stream;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.httpserver.RequestContext;
-import dev.troupe.protocol.node.InputCheck;
 import dev.troupe.protocol.node.NodeAccess.StreamRequest;
+import dev.troupe.protocol.node.StreamCheck;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
@@ -59,20 +59,20 @@ final class MessageTraffic implements Tunnel.Traffic {
     }
 
     @Override
-    public void begin(NetSocket backend, ResponseHead answer, Buffer early, InputCheck input) {
+    public void begin(NetSocket backend, ResponseHead answer, Buffer early, StreamCheck check) {
         ClientWebSocket.accept(requestContext.request(), protocol).onComplete(accepted -> {
             if (accepted.failed()) {
                 LOG.debug("no WebSocket with a client", accepted.cause());
                 backend.close();
             } else {
-                join(accepted.result(), backend, input).start(early);
+                join(accepted.result(), backend, check).start(early);
             }
         });
     }
 
-    private StreamRelay join(ClientWebSocket client, NetSocket backend, InputCheck input) {
+    private StreamRelay join(ClientWebSocket client, NetSocket backend, StreamCheck check) {
         ServerWebSocket socket = client.socket();
-        StreamRelay relay = new StreamRelay(client, backend, end -> converter(socket, backend, input, end));
+        StreamRelay relay = new StreamRelay(client, backend, end -> converter(socket, backend, check, end));
         socket.exceptionHandler(failure -> LOG.debug("the client of a stream disconnected", failure));
         socket.binaryMessageHandler(relay::fromClient);
         socket.textMessageHandler(message -> relay.fromClient(Buffer.buffer(message)));
@@ -88,12 +88,13 @@ final class MessageTraffic implements Tunnel.Traffic {
         return relay;
     }
 
-    private StreamRelay.Protocol converter(ServerWebSocket client, NetSocket backend, InputCheck input, StreamRelay.End end) {
+    private StreamRelay.Protocol converter(
+            ServerWebSocket client, NetSocket backend, StreamCheck check, StreamRelay.End end) {
         if (protocol == SubProtocol.TUNNEL) {
             return new UnreadBytes(bytes -> protocol.send(client, bytes.getBytes()), backend);
         }
         ChannelTraffic traffic =
-                new ChannelTraffic(requestContext.context().owner(), client, backend, protocol, channels, input, end);
+                new ChannelTraffic(requestContext.context().owner(), client, backend, protocol, channels, check, end);
         traffic.open(streamTimeout);
         return traffic;
     }

@@ -6,7 +6,7 @@ import static dev.troupe.kubeletapi.stream.SpdyFrames.isControl;
 import static dev.troupe.kubeletapi.stream.SpdyFrames.isLast;
 import static dev.troupe.kubeletapi.stream.SpdyFrames.isWhole;
 
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.spdy.SpdyFrameCodec;
@@ -15,6 +15,7 @@ import io.netty.handler.codec.spdy.SpdyVersion;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +50,7 @@ final class SpdyCommand implements StreamRelay.Protocol {
     private final NetSocket backend;
     private final boolean endsWithStatus;
     private final boolean beginsResultEarly;
-    private final InputCheck input;
+    private final StreamCheck check;
     private final EmbeddedChannel opening = new EmbeddedChannel(new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     private State state = State.OPENING;
     private int openingBytes;
@@ -57,12 +58,17 @@ final class SpdyCommand implements StreamRelay.Protocol {
     private Buffer partialFrame = Buffer.buffer();
 
     /** @param endsWithStatus whether the protocol also reports a success; older ones just close the stream for errors */
-    SpdyCommand(NetSocket client, NetSocket backend, boolean endsWithStatus, PodStreams.Callers callers, InputCheck input) {
+    SpdyCommand(
+            NetSocket client,
+            NetSocket backend,
+            boolean endsWithStatus,
+            PodStreams.Callers callers,
+            StreamCheck check) {
         this.client = client;
         this.backend = backend;
         this.endsWithStatus = endsWithStatus;
         this.beginsResultEarly = endsWithStatus && callers == PodStreams.Callers.API_CLIENTS;
-        this.input = input;
+        this.check = check;
     }
 
     @Override
@@ -128,9 +134,9 @@ final class SpdyCommand implements StreamRelay.Protocol {
         int end = frameBytes(frames, 0);
         boolean isResult = !isControl(frames, 0) && end > HEADER_BYTES;
         boolean isSuccess = isResult ? Channels.isSuccess(frames.slice(HEADER_BYTES, end)) : !endsWithStatus;
-        boolean isInputWhole = input.stayedOpen();
-        if (isSuccess && !isInputWhole) {
-            failIfIncomplete(Channels.INPUT_UNCONFIRMED);
+        Optional<String> loss = check.loss();
+        if (isSuccess && loss.isPresent()) {
+            failIfIncomplete(loss.get());
             client.write(frames.slice(isResult ? end : 0, frames.length()));
             return;
         }
@@ -159,7 +165,8 @@ final class SpdyCommand implements StreamRelay.Protocol {
 
     private boolean concernsResult(Buffer frames, int start) {
         if (isControl(frames, start)) {
-            return frames.getUnsignedShort(start + TYPE_OFFSET) == GOAWAY || isControlOfErrorStream(RST_STREAM, frames, start);
+            return frames.getUnsignedShort(start + TYPE_OFFSET) == GOAWAY
+                    || isControlOfErrorStream(RST_STREAM, frames, start);
         }
         boolean hasData = frameBytes(frames, start) > HEADER_BYTES;
         return frames.getInt(start) == errorStream && (hasData || isLast(frames, start));

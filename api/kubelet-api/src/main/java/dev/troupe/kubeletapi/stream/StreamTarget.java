@@ -1,7 +1,7 @@
 package dev.troupe.kubeletapi.stream;
 
-import dev.troupe.protocol.node.InputCheck;
 import dev.troupe.protocol.node.RuntimeStream;
+import dev.troupe.protocol.node.StreamCheck;
 import java.net.URI;
 
 /** The HTTP server and URI for a stream of a pod. */
@@ -13,9 +13,9 @@ public sealed interface StreamTarget {
     /** Path and query, encoded. */
     String uri();
 
-    /** Only the pod's own node can check the input. */
-    default InputCheck input() {
-        return InputCheck.NONE;
+    /** Only the pod's own node can check a stream. */
+    default StreamCheck check() {
+        return StreamCheck.NONE;
     }
 
     /** {@code host:port}, as in URLs. */
@@ -24,7 +24,7 @@ public sealed interface StreamTarget {
     }
 
     /** The streaming server of the container runtime on this machine. */
-    record Runtime(String host, int port, String uri, InputCheck input) implements StreamTarget {
+    record Runtime(String host, int port, String uri, StreamCheck check) implements StreamTarget {
         private static final int HTTP_PORT = 80;
 
         static Runtime of(RuntimeStream stream) {
@@ -34,7 +34,7 @@ public sealed interface StreamTarget {
                     uri.getHost(),
                     uri.getPort() < 0 ? HTTP_PORT : uri.getPort(),
                     uri.getRawQuery() == null ? path : path + '?' + uri.getRawQuery(),
-                    stream.input());
+                    stream.check());
         }
     }
 

@@ -5,7 +5,7 @@ import dev.troupe.httpproxy.VertxInternals;
 import dev.troupe.httpserver.Answer;
 import dev.troupe.httpserver.DialFailure;
 import dev.troupe.httpserver.RequestContext;
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import io.netty.channel.Channel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -36,9 +36,9 @@ final class Tunnel {
          *
          * @param answer the backend's response
          * @param early data received after the response
-         * @param input decides whether a command's success is passed on
+         * @param check decides whether a command's success is passed on
          */
-        void begin(NetSocket backend, ResponseHead answer, Buffer early, InputCheck input);
+        void begin(NetSocket backend, ResponseHead answer, Buffer early, StreamCheck check);
     }
 
     /** A request without a body. */
@@ -135,7 +135,7 @@ final class Tunnel {
                 channel.pipeline().addFirst(new RuntimeWriteGuard());
             }
         }
-        traffic.begin(backend, head, received.slice(head.length(), received.length()), target.input());
+        traffic.begin(backend, head, received.slice(head.length(), received.length()), target.check());
     }
 
     /** Receives the body of an error response, up to its length or the end of the connection, and forwards it. */

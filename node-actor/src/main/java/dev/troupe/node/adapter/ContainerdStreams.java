@@ -5,17 +5,17 @@ import dev.troupe.host.libc.Descriptor;
 import dev.troupe.node.adapter.ProcessFifos.OutputHold;
 import dev.troupe.node.adapter.cri.StatusResponse;
 import dev.troupe.node.port.Streams;
-import dev.troupe.protocol.node.InputCheck;
+import dev.troupe.protocol.node.StreamCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,30 +23,35 @@ import org.jspecify.annotations.Nullable;
  * Keeps the input of a process open until the process ends (ADR 142). containerd closes the input as soon as stdout or stderr has ended, as
  * with {@code sh -c 'cat > file'}. It reads both from named pipes, so the node holds these open for writing.
  */
-final class ContainerdInput implements AutoCloseable {
+final class ContainerdStreams implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(1);
+    private static final Duration OUTPUT_POLL = Duration.ofMillis(20);
 
     private final boolean isContainerd;
     private final Supplier<CompletionStage<StatusResponse>> details;
     private final ContainerdExits exits;
     private final ExecWatch execs = new ExecWatch(this::holdExec);
-    private final Set<String> heldContainers = ConcurrentHashMap.newKeySet();
+    private final Map<String, HeldContainer> containers = new HashMap<>();
     private volatile @Nullable String stateFolder;
 
-    ContainerdInput(UnixSocketChannel channel, CriDialect dialect, Supplier<CompletionStage<StatusResponse>> details) {
+    ContainerdStreams(
+            UnixSocketChannel channel, CriDialect dialect, Supplier<CompletionStage<StatusResponse>> details) {
         this.isContainerd = dialect.containerd();
         this.details = details;
         this.exits = new ContainerdExits(channel);
     }
 
-    /** Precedes the request for an exec with input and without a terminal. */
-    CompletionStage<InputCheck> expectExec(String containerId) {
+    /** A terminal's output does not end while its input is open. */
+    CompletionStage<StreamCheck> prepareExec(String containerId, Streams streams) {
+        if (!streams.stdin() || streams.tty()) {
+            return CompletableFuture.completedFuture(StreamCheck.NONE);
+        }
         return processes(containerId)
-                .thenApply(found ->
-                        found.map(processes -> expectExec(containerId, processes)).orElse(InputCheck.NONE));
+                .thenApply(found -> found.map(processes -> expectExec(containerId, processes))
+                        .orElse(StreamCheck.NONE));
     }
 
-    private InputCheck expectExec(String containerId, Path processes) {
+    private StreamCheck expectExec(String containerId, Path processes) {
         // The first call of a native function is slow, and must not happen while the process starts.
         try (Descriptor _ = Descriptor.of(processes)) {
             return execs.expect(containerId, processes);
@@ -98,48 +103,71 @@ final class ContainerdInput implements AutoCloseable {
     CompletionStage<Void> start(String containerId, Supplier<CompletionStage<Void>> start) {
         return processes(containerId).exceptionally(_ -> Optional.empty()).thenCompose(processes -> {
             CompletableFuture<Void> started = new CompletableFuture<>();
-            processes.ifPresent(found -> holdContainer(containerId, found, started));
+            processes
+                    .flatMap(found -> ProcessFifos.ofMainProcess(found, containerId))
+                    .filter(ProcessFifos::hasInput)
+                    .ifPresent(process -> holdContainer(process, started));
             return start.get().whenComplete((_, _) -> started.complete(null));
         });
     }
 
-    /** Holds a container's output again after a restart of the node or of containerd. Fails if it has ended meanwhile. */
-    CompletionStage<Void> beforeAttach(String containerId, Streams streams) {
-        CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
-        if (!streams.stdin() || streams.tty()) {
-            return started;
+    /** Also holds a container's output again after a restart of the node or of containerd. */
+    CompletionStage<StreamCheck> prepareAttach(String containerId, Streams streams) {
+        if (streams.tty()) {
+            return CompletableFuture.completedFuture(StreamCheck.NONE);
         }
-        return processes(containerId).thenAccept(processes -> {
-            if (processes.isPresent() && !holdContainer(containerId, processes.get(), started)) {
-                throw new IllegalStateException(
-                        "the container has closed its stdout or stderr, so containerd would drop the input");
-            }
-        });
+        return processes(containerId)
+                .thenApply(processes -> processes
+                        .flatMap(found -> ProcessFifos.ofMainProcess(found, containerId))
+                        .map(process -> prepareAttach(process, streams))
+                        .orElse(StreamCheck.NONE));
     }
 
-    /** Returns false if the container has an input, and its output cannot be held. */
-    private boolean holdContainer(String containerId, Path processes, CompletableFuture<Void> started) {
-        Optional<ProcessFifos> process =
-                ProcessFifos.ofMainProcess(processes, containerId).filter(ProcessFifos::hasInput);
-        if (process.isEmpty() || !heldContainers.add(containerId)) {
-            return true;
+    private StreamCheck prepareAttach(ProcessFifos process, Streams streams) {
+        Optional<HeldContainer> held = holdContainer(process, CompletableFuture.completedFuture(null));
+        if (held.isPresent()) {
+            return held.get();
         }
-        Optional<OutputHold> hold = process.get().holdOutput();
-        if (hold.isEmpty()) {
-            heldContainers.remove(containerId);
-            return false;
+        if (streams.stdin() && process.hasInput()) {
+            throw new IllegalStateException(
+                    "the container has closed its stdout or stderr, so the container runtime would drop the input");
         }
-        Thread.startVirtualThread(() -> {
-            try (OutputHold _ = hold.get()) {
+        return StreamCheck.NONE;
+    }
+
+    /** Empty if its output has ended already. */
+    private synchronized Optional<HeldContainer> holdContainer(ProcessFifos process, CompletableFuture<Void> started) {
+        if (!containers.containsKey(process.id())) {
+            process.holdOutput().ifPresent(hold -> {
+                HeldContainer container = new HeldContainer(System::nanoTime);
+                containers.put(process.id(), container);
+                Thread.startVirtualThread(() -> follow(process, hold, started, container));
+            });
+        }
+        return Optional.ofNullable(containers.get(process.id()));
+    }
+
+    private void follow(
+            ProcessFifos process, OutputHold hold, CompletableFuture<Void> started, HeldContainer container) {
+        try {
+            try (hold) {
                 started.join();
-                exits.await(containerId, process.get());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } finally {
-                heldContainers.remove(containerId);
+                exits.await(process.id(), process);
+                container.exited();
             }
-        });
-        return true;
+            while (!process.hasOutputEnded() && !container.isLate()) {
+                Thread.sleep(OUTPUT_POLL);
+            }
+            container.outputEnded();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            forget(process.id());
+        }
+    }
+
+    private synchronized void forget(String containerId) {
+        containers.remove(containerId);
     }
 
     /** The folder that has a folder of pipes for each process of the container; empty if the runtime has none. */
