@@ -173,6 +173,30 @@ class ITPodStreams {
     }
 
     @Test
+    void anAttachedClientThatIsBehindGetsTheLastOutputOrFails(Workspace workspace) throws Exception {
+        String script = "read x; timeout 5 tee /tmp/written < /dev/zero; wc -c < /tmp/written > /dev/termination-log";
+        workspace.apply(printing(script).replace("terminationGracePeriodSeconds: 0", "restartPolicy: Never")
+                + "    stdin: true\n    stdinOnce: true\n");
+        workspace.awaitReady("sleeper");
+        Process attached = workspace.kubectl().start("attach", "-i", "sleeper");
+        try {
+            attached.getOutputStream().close();
+            workspace.awaitTrue(() -> workspace.kubectl().attempt("", "exec", "sleeper", "--", "true").exitCode() != 0);
+            int received = attached.getInputStream().readAllBytes().length;
+            String errors = new String(attached.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+            workspace.awaitPhase("sleeper", "Succeeded");
+            String written = workspace.kubectl().run("get", "pod", "sleeper", "-o", "jsonpath={..terminated.message}");
+            if (attached.waitFor() == 0) {
+                assertThat(received).isGreaterThanOrEqualTo(Integer.parseInt(written.strip()));
+            } else {
+                assertThat(errors).contains("dropped the last output");
+            }
+        } finally {
+            attached.destroy();
+        }
+    }
+
+    @Test
     void execAtATerminalIsInteractive(Workspace workspace) {
         workspace.apply(SLEEPER);
         workspace.awaitReady("sleeper");

@@ -20,17 +20,21 @@ final class ContainerdExits {
         tasks = TasksGrpc.newFutureStub(channel.grpc()).withInterceptors(ContainerdEvents.inCriNamespace());
     }
 
-    /** Returns when the process has ended or could not start, or when containerd cannot be asked. */
-    void await(String containerId, ProcessFifos process) throws InterruptedException {
+    /** Returns true when the process has ended or could not start, and false if containerd cannot be asked. */
+    boolean await(String containerId, ProcessFifos process) throws InterruptedException {
         WaitRequest request = WaitRequest.newBuilder()
                 .setContainerId(containerId)
                 .setExecId(process.id().equals(containerId) ? "" : process.id())
                 .build();
-        Duration pause = RETRY;
-        while (process.exist() && !awaitIfKnown(request, process)) {
+        for (Duration pause = RETRY; process.exist(); pause = longer(pause)) {
+            Status.Code answer = ask(request, process);
+            // The pipes are created before the shim knows the process.
+            if (answer != Status.Code.NOT_FOUND) {
+                return answer == Status.Code.OK;
+            }
             Thread.sleep(pause);
-            pause = longer(pause);
         }
+        return true;
     }
 
     /** The next pause of a repeated attempt. */
@@ -39,21 +43,20 @@ final class ContainerdExits {
         return doubled.compareTo(MAX_RETRY) < 0 ? doubled : MAX_RETRY;
     }
 
-    /** Returns false if the shim does not know the process yet, whose pipes are created first. */
-    private boolean awaitIfKnown(WaitRequest request, ProcessFifos process) throws InterruptedException {
+    private Status.Code ask(WaitRequest request, ProcessFifos process) throws InterruptedException {
         Future<?> exit = tasks.wait(request);
         try {
             while (process.exist()) {
                 try {
                     exit.get(1, TimeUnit.SECONDS);
-                    return true;
+                    return Status.Code.OK;
                 } catch (TimeoutException stillRuns) {
                     // The shim never answers for a process that could not start, but its pipes are removed.
                 }
             }
-            return true;
+            return Status.Code.OK;
         } catch (ExecutionException e) {
-            return Status.fromThrowable(e).getCode() != Status.Code.NOT_FOUND;
+            return Status.fromThrowable(e).getCode();
         } finally {
             exit.cancel(true);
         }

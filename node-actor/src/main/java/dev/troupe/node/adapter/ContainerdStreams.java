@@ -2,7 +2,7 @@ package dev.troupe.node.adapter;
 
 import dev.troupe.api.Json;
 import dev.troupe.host.libc.Descriptor;
-import dev.troupe.node.adapter.ProcessFifos.OutputHold;
+import dev.troupe.node.adapter.ProcessFifos.OutputEnds;
 import dev.troupe.node.adapter.cri.StatusResponse;
 import dev.troupe.node.port.Streams;
 import dev.troupe.protocol.node.StreamCheck;
@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ContainerdStreams implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(1);
-    private static final Duration OUTPUT_POLL = Duration.ofMillis(20);
+
+    /** The shim may still move output into a pipe that containerd has just given up. */
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
 
     private final boolean isContainerd;
     private final Supplier<CompletionStage<StatusResponse>> details;
@@ -66,9 +68,9 @@ final class ContainerdStreams implements AutoCloseable {
             if (process.isEmpty() || !process.get().hasInput()) {
                 return;
             }
-            Optional<OutputHold> hold = poll(folder, process.get()::holdOutput);
+            Optional<OutputEnds> hold = poll(folder, process.get()::holdOutput);
             if (hold.isPresent()) {
-                try (OutputHold _ = hold.get()) {
+                try (OutputEnds _ = hold.get()) {
                     exits.await(containerId, process.get());
                     onFinished.run();
                 }
@@ -137,28 +139,34 @@ final class ContainerdStreams implements AutoCloseable {
 
     /** Empty if its output has ended already. */
     private synchronized Optional<HeldContainer> holdContainer(ProcessFifos process, CompletableFuture<Void> started) {
-        if (!containers.containsKey(process.id())) {
-            process.holdOutput().ifPresent(hold -> {
-                HeldContainer container = new HeldContainer(System::nanoTime);
-                containers.put(process.id(), container);
-                Thread.startVirtualThread(() -> follow(process, hold, started, container));
-            });
+        HeldContainer known = containers.get(process.id());
+        if (known != null) {
+            return Optional.of(known);
         }
-        return Optional.ofNullable(containers.get(process.id()));
+        Optional<OutputEnds> hold = process.holdOutput();
+        Optional<OutputEnds> readers = hold.flatMap(_ -> process.observeOutput());
+        if (readers.isEmpty()) {
+            hold.ifPresent(OutputEnds::close);
+            return Optional.empty();
+        }
+        HeldContainer container = new HeldContainer(readers.get());
+        containers.put(process.id(), container);
+        Thread.startVirtualThread(() -> follow(process, hold.orElseThrow(), started, container));
+        return Optional.of(container);
     }
 
-    private void follow(
-            ProcessFifos process, OutputHold hold, CompletableFuture<Void> started, HeldContainer container) {
-        try {
+    private void follow(ProcessFifos process, OutputEnds hold, CompletableFuture<Void> started, HeldContainer container) {
+        try (container) {
             try (hold) {
                 started.join();
-                exits.await(process.id(), process);
+                if (!exits.await(process.id(), process)) {
+                    return;
+                }
                 container.exited();
             }
-            while (!process.hasOutputEnded() && !container.isLate()) {
-                Thread.sleep(OUTPUT_POLL);
-            }
-            container.outputEnded();
+            do {
+                Thread.sleep(LAST_OUTPUT);
+            } while (process.exist());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -1,50 +1,49 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.node.adapter.ProcessFifos.OutputEnds;
 import dev.troupe.protocol.node.StreamCheck;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
-/** Tells the attached clients of a container whether containerd has passed on its last output in time. */
-final class HeldContainer implements StreamCheck {
-    /** The shim closes the pipes of a container two seconds after its end, also if they still have output. */
-    static final Duration OUTPUT_LIMIT = Duration.ofMillis(1500);
-
-    private static final String LOSS =
-            "the container has ended while an attached client was behind, so the container runtime"
-                    + " may have dropped its last output. Use exec for data that is read slowly";
+/**
+ * Tells the attached clients of a container whether containerd has dropped its last output. containerd may stop reading when the container
+ * ends. What it has not read stays in the pipes, which this keeps open without reading them.
+ */
+final class HeldContainer implements StreamCheck, AutoCloseable {
+    private static final String LOSS = "the container runtime has dropped the last output of the container,"
+            + " which ended before all of it was read. Use exec for data";
 
     private enum State {
         RUNNING,
         EXITED,
-        OUTPUT_COMPLETE
+        CLOSED_COMPLETE,
+        CLOSED_WITH_LOSS
     }
 
-    private final LongSupplier nanoTime;
+    private final OutputEnds readers;
     private State state = State.RUNNING;
-    private long exitNanos;
 
-    HeldContainer(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+    HeldContainer(OutputEnds readers) {
+        this.readers = readers;
     }
 
     synchronized void exited() {
         state = State.EXITED;
-        exitNanos = nanoTime.getAsLong();
-    }
-
-    synchronized void outputEnded() {
-        if (!isLate()) {
-            state = State.OUTPUT_COMPLETE;
-        }
-    }
-
-    synchronized boolean isLate() {
-        return state == State.EXITED && nanoTime.getAsLong() - exitNanos > OUTPUT_LIMIT.toNanos();
     }
 
     @Override
-    public Optional<String> loss() {
-        return isLate() ? Optional.of(LOSS) : Optional.empty();
+    public synchronized Optional<String> loss() {
+        boolean isLost = switch (state) {
+            case RUNNING, CLOSED_COMPLETE -> false;
+            case EXITED -> readers.haveUnreadBytes();
+            case CLOSED_WITH_LOSS -> true;
+        };
+        return isLost ? Optional.of(LOSS) : Optional.empty();
+    }
+
+    /** Keeps the answer for clients that are still behind. */
+    @Override
+    public synchronized void close() {
+        state = loss().isPresent() ? State.CLOSED_WITH_LOSS : State.CLOSED_COMPLETE;
+        readers.close();
     }
 }

@@ -4,6 +4,7 @@ import dev.troupe.host.libc.Descriptor;
 import dev.troupe.host.libc.Libc;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,10 +22,22 @@ record ProcessFifos(Path folder, String id) {
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
     private static final int O_NONBLOCK = 0x800;
+    private static final long FIONREAD = 0x541B;
     private static final int PIPE_BYTES = 64 * 1024;
 
-    /** While these ends are open, containerd sees no end of the process's output. */
-    record OutputHold(Descriptor stdout, Descriptor stderr) implements AutoCloseable {
+    /** Open ends of both pipes of the output. */
+    record OutputEnds(Descriptor stdout, Descriptor stderr) implements AutoCloseable {
+        boolean haveUnreadBytes() {
+            return hasUnreadBytes(stdout) || hasUnreadBytes(stderr);
+        }
+
+        private static boolean hasUnreadBytes(Descriptor pipe) {
+            try (Arena memory = Arena.ofConfined()) {
+                MemorySegment count = memory.allocate(ValueLayout.JAVA_INT);
+                return Libc.ioctl(pipe.number(), FIONREAD, count) < 0 || count.get(ValueLayout.JAVA_INT, 0) > 0;
+            }
+        }
+
         @Override
         public void close() {
             stdout.close();
@@ -66,12 +79,24 @@ record ProcessFifos(Path folder, String id) {
         return Files.exists(path(STDIN));
     }
 
-    /** Empty if containerd does not read both outputs: it has not begun yet, or has seen the end of one. */
-    Optional<OutputHold> holdOutput() {
-        Optional<Descriptor> stdout = open(STDOUT, O_WRONLY);
-        Optional<Descriptor> stderr = open(STDERR, O_WRONLY);
+    /**
+     * While the result is open, containerd sees no end of the output. It is empty if containerd does not read both pipes: it has not begun
+     * yet, or has seen the end of one.
+     */
+    Optional<OutputEnds> holdOutput() {
+        return openOutput(O_WRONLY);
+    }
+
+    /** While the result is open, the pipes keep what containerd has not read. It is empty if they are gone. */
+    Optional<OutputEnds> observeOutput() {
+        return openOutput(O_RDONLY);
+    }
+
+    private Optional<OutputEnds> openOutput(int mode) {
+        Optional<Descriptor> stdout = open(STDOUT, mode);
+        Optional<Descriptor> stderr = open(STDERR, mode);
         if (stdout.isPresent() && stderr.isPresent()) {
-            return Optional.of(new OutputHold(stdout.get(), stderr.get()));
+            return Optional.of(new OutputEnds(stdout.get(), stderr.get()));
         }
         stdout.ifPresent(Descriptor::close);
         stderr.ifPresent(Descriptor::close);

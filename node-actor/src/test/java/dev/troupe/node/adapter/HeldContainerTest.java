@@ -2,34 +2,49 @@ package dev.troupe.node.adapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import dev.troupe.host.libc.Libc;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class HeldContainerTest {
-    private final AtomicLong nanos = new AtomicLong();
-    private final HeldContainer container = new HeldContainer(nanos::get);
+    private final RandomAccessFile stdout;
+    private final HeldContainer container;
 
-    private void pass(Duration time) {
-        nanos.addAndGet(time.toNanos());
+    HeldContainerTest(@TempDir Path folder) throws IOException {
+        Libc.check(Libc.mkfifo(folder.resolve("c-stdout"), 0600), "mkfifo");
+        Libc.check(Libc.mkfifo(folder.resolve("c-stderr"), 0600), "mkfifo");
+        stdout = new RandomAccessFile(folder.resolve("c-stdout").toFile(), "rw");
+        container = new HeldContainer(
+                ProcessFifos.in(folder).orElseThrow().observeOutput().orElseThrow());
+    }
+
+    @AfterEach
+    void closePipe() throws IOException {
+        stdout.close();
     }
 
     @Test
-    void outputThatEndsWithTheContainerIsCompleteForASlowClientToo() {
-        pass(Duration.ofHours(1));
-        assertThat(container.loss()).isEmpty();
+    void outputThatTheRuntimeHasReadIsNoLoss() throws IOException {
+        stdout.write('x');
+        assertThat(container.loss()).as("a client leaves a running container").isEmpty();
         container.exited();
-        pass(Duration.ofSeconds(1));
-        container.outputEnded();
-        pass(Duration.ofHours(1));
+        assertThat(stdout.read()).isEqualTo('x');
+        assertThat(container.loss()).isEmpty();
+        container.close();
         assertThat(container.loss()).isEmpty();
     }
 
     @Test
-    void outputThatOutlastsTheShimMayBeCut() {
+    void outputThatStaysInThePipeIsALoss() throws IOException {
+        stdout.write('x');
         container.exited();
-        pass(Duration.ofSeconds(2));
-        container.outputEnded();
-        assertThat(container.loss().orElseThrow()).contains("may have dropped its last output");
+        stdout.close();
+        assertThat(container.loss()).isPresent();
+        container.close();
+        assertThat(container.loss().orElseThrow()).contains("dropped the last output");
     }
 }
