@@ -181,7 +181,11 @@ class ITPodStreams {
         Process attached = workspace.kubectl().start("attach", "-i", "sleeper");
         try {
             attached.getOutputStream().close();
-            workspace.awaitTrue(() -> workspace.kubectl().attempt("", "exec", "sleeper", "--", "true").exitCode() != 0);
+            workspace.awaitTrue(() -> workspace
+                            .kubectl()
+                            .attempt("", "exec", "sleeper", "--", "true")
+                            .exitCode()
+                    != 0);
             int received = attached.getInputStream().readAllBytes().length;
             String errors = new String(attached.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
             workspace.awaitPhase("sleeper", "Succeeded");

@@ -155,7 +155,8 @@ final class ContainerdStreams implements AutoCloseable {
         return Optional.of(container);
     }
 
-    private void follow(ProcessFifos process, OutputEnds hold, CompletableFuture<Void> started, HeldContainer container) {
+    private void follow(
+            ProcessFifos process, OutputEnds hold, CompletableFuture<Void> started, HeldContainer container) {
         try (container) {
             try (hold) {
                 started.join();
