@@ -133,6 +133,74 @@ class ITPodStreams {
     }
 
     @Test
+    void aCommandThatClosesItsOutputGetsAllItsInput(Workspace workspace) {
+        workspace.apply(SLEEPER);
+        workspace.awaitReady("sleeper");
+        for (String input : List.of("a line\n", "a line\n".repeat(1_000_000))) {
+            Kubectl.Result result = workspace
+                    .kubectl()
+                    .attempt(input, "exec", "-i", "sleeper", "--", "sh", "-c", "exec cat > /tmp/file");
+            assertThat(result.exitCode()).as(result.all()).isZero();
+            assertThat(workspace.shell("sleeper", "wc -c < /tmp/file").strip())
+                    .isEqualTo(Integer.toString(input.length()));
+        }
+    }
+
+    @Test
+    void aCommandMayLeaveALargeInputUnread(Workspace workspace) {
+        workspace.apply(SLEEPER);
+        workspace.awaitReady("sleeper");
+        String input = "a line\n".repeat(1_000_000);
+        assertThat(workspace.kubectl().attempt(input, "exec", "-i", "sleeper", "--", "head", "-1"))
+                .extracting(Kubectl.Result::exitCode, Kubectl.Result::out)
+                .containsExactly(0, "a line\n");
+    }
+
+    @Test
+    void aContainerThatClosesItsOutputGetsAllItsInput(Workspace workspace) {
+        workspace.apply(printing("exec wc -c > /dev/termination-log")
+                        .replace("terminationGracePeriodSeconds: 0", "restartPolicy: Never")
+                + "    stdin: true\n    stdinOnce: true\n");
+        workspace.awaitReady("sleeper");
+        Kubectl.Result result = workspace.kubectl().attempt("a line\n".repeat(1_000_000), "attach", "-i", "sleeper");
+        assertThat(result.exitCode()).as(result.all()).isZero();
+        workspace.awaitPhase("sleeper", "Succeeded");
+        assertThat(workspace
+                        .kubectl()
+                        .run("get", "pod", "sleeper", "-o", "jsonpath={..terminated.message}")
+                        .strip())
+                .isEqualTo("7000000");
+    }
+
+    @Test
+    void anAttachedClientThatIsBehindGetsTheLastOutputOrFails(Workspace workspace) throws Exception {
+        String script = "read x; timeout 5 tee /tmp/written < /dev/zero; wc -c < /tmp/written > /dev/termination-log";
+        workspace.apply(printing(script).replace("terminationGracePeriodSeconds: 0", "restartPolicy: Never")
+                + "    stdin: true\n    stdinOnce: true\n");
+        workspace.awaitReady("sleeper");
+        Process attached = workspace.kubectl().start("attach", "-i", "sleeper");
+        try {
+            attached.getOutputStream().close();
+            workspace.awaitTrue(() -> workspace
+                            .kubectl()
+                            .attempt("", "exec", "sleeper", "--", "true")
+                            .exitCode()
+                    != 0);
+            int received = attached.getInputStream().readAllBytes().length;
+            String errors = new String(attached.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+            workspace.awaitPhase("sleeper", "Succeeded");
+            String written = workspace.kubectl().run("get", "pod", "sleeper", "-o", "jsonpath={..terminated.message}");
+            if (attached.waitFor() == 0) {
+                assertThat(received).isGreaterThanOrEqualTo(Integer.parseInt(written.strip()));
+            } else {
+                assertThat(errors).contains("dropped the last output");
+            }
+        } finally {
+            attached.destroy();
+        }
+    }
+
+    @Test
     void execAtATerminalIsInteractive(Workspace workspace) {
         workspace.apply(SLEEPER);
         workspace.awaitReady("sleeper");

@@ -1,10 +1,12 @@
 package dev.troupe.node.port;
 
+import dev.troupe.protocol.node.StreamCheck;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,16 @@ public interface ContainerRuntime extends AutoCloseable {
 
     /** The address that serves the upgraded connection for this exec. */
     CompletionStage<URI> exec(String containerId, List<String> command, Streams streams);
+
+    /** Precedes {@link #exec}, so that the command's input stays open until it ends. */
+    default CompletionStage<StreamCheck> prepareExec(String containerId, Streams streams) {
+        return CompletableFuture.completedFuture(StreamCheck.NONE);
+    }
+
+    /** Precedes {@link #attach}. Fails if the runtime would drop the input. */
+    default CompletionStage<StreamCheck> prepareAttach(String containerId, Streams streams) {
+        return CompletableFuture.completedFuture(StreamCheck.NONE);
+    }
 
     /** The address that serves the upgraded connection for this attach. */
     CompletionStage<URI> attach(String containerId, Streams streams);

@@ -1,5 +1,6 @@
 package dev.troupe.kubeletapi.stream;
 
+import dev.troupe.protocol.node.StreamCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Timer;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     private final SpdyClient spdy;
     private final SubProtocol protocol;
     private final Channels channels;
+    private final StreamCheck check;
     private final StreamRelay.End relay;
     private final boolean endsWithStatus;
     private final Set<Integer> unaccepted = new HashSet<>();
@@ -47,12 +50,14 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
             NetSocket backend,
             SubProtocol protocol,
             Channels channels,
+            StreamCheck check,
             StreamRelay.End relay) {
         this.vertx = vertx;
         this.client = client;
         this.spdy = new SpdyClient(backend::write, this);
         this.protocol = protocol;
         this.channels = channels;
+        this.check = check;
         this.relay = relay;
         this.endsWithStatus =
                 protocol.endsWithStatus() && channels.spdyProtocol().equals(Channels.WITH_STATUS);
@@ -143,9 +148,15 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void received(int stream, Buffer data) {
         Channels.Channel channel = byStream.get(stream);
-        if (channel != null && !client.isClosed()) {
+        if (channel == null || client.isClosed()) {
+            return;
+        }
+        boolean isResult = withoutResult.remove(channel.number());
+        Optional<String> loss = isResult ? check.loss() : Optional.empty();
+        if (loss.isPresent() && Channels.isSuccess(data)) {
+            fail(channel.number(), loss.get());
+        } else {
             protocol.send(client, channel.number(), data);
-            withoutResult.remove(channel.number());
         }
     }
 
@@ -154,7 +165,10 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
         accepted(stream); // a refusal is an answer too
         // Protocols without a Status report a success by closing the stream for errors.
         if (!endsWithStatus && byStream.get(stream) instanceof Channels.Channel channel) {
-            withoutResult.remove(channel.number());
+            boolean isSuccess = withoutResult.remove(channel.number());
+            if (isSuccess) {
+                check.loss().ifPresent(loss -> fail(channel.number(), loss));
+            }
         }
         if (awaited.remove(stream) && awaited.isEmpty()) {
             leaving();
@@ -169,8 +183,12 @@ final class ChannelTraffic implements StreamRelay.Protocol, SpdyClient.Listener 
     @Override
     public void failIfIncomplete(String why) {
         for (int channel : withoutResult) {
-            protocol.send(client, channel, Buffer.buffer(Channels.failure(why, endsWithStatus)));
+            fail(channel, why);
         }
+    }
+
+    private void fail(int channel, String why) {
+        protocol.send(client, channel, Buffer.buffer(Channels.failure(why, endsWithStatus)));
     }
 
     @Override

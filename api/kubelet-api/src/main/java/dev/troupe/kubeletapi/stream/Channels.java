@@ -2,6 +2,8 @@ package dev.troupe.kubeletapi.stream;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import io.vertx.core.buffer.Buffer;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +52,15 @@ record Channels(List<Channel> all, String spdyProtocol, String plainSpdyProtocol
     /** A message for the channel of errors: a Status, or a sentence. */
     static byte[] failure(String why, boolean asStatus) {
         return asStatus ? Json.write(ApiException.internal(why).toStatus()) : why.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whether this message on the channel for errors reports a success. */
+    static boolean isSuccess(Buffer result) {
+        try {
+            return Json.text(Json.read(result.getBytes()), "status").equals("Success");
+        } catch (UncheckedIOException notAStatus) {
+            return false;
+        }
     }
 
     /** The channels of exec and attach. An empty message informs the client that its command has started. */

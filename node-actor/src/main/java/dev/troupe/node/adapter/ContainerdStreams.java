@@ -1,0 +1,210 @@
+package dev.troupe.node.adapter;
+
+import dev.troupe.api.Json;
+import dev.troupe.host.libc.Descriptor;
+import dev.troupe.node.adapter.ProcessFifos.OutputEnds;
+import dev.troupe.node.adapter.cri.StatusResponse;
+import dev.troupe.node.port.Streams;
+import dev.troupe.protocol.node.StreamCheck;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the input of a process open until the process ends (ADR 142). containerd closes the input as soon as stdout or stderr has ended, as
+ * with {@code sh -c 'cat > file'}. It reads both from named pipes, so the node holds these open for writing.
+ */
+final class ContainerdStreams implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(1);
+
+    /** The shim may still move output into a pipe that containerd has just given up. */
+    private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
+
+    private final boolean isContainerd;
+    private final Supplier<CompletionStage<StatusResponse>> details;
+    private final ContainerdExits exits;
+    private final ExecWatch execs = new ExecWatch(this::holdExec);
+    private final Map<String, HeldContainer> containers = new HashMap<>();
+    private volatile @Nullable String stateFolder;
+
+    ContainerdStreams(
+            UnixSocketChannel channel, CriDialect dialect, Supplier<CompletionStage<StatusResponse>> details) {
+        this.isContainerd = dialect.containerd();
+        this.details = details;
+        this.exits = new ContainerdExits(channel);
+    }
+
+    /** A terminal's output does not end while its input is open. */
+    CompletionStage<StreamCheck> prepareExec(String containerId, Streams streams) {
+        if (!streams.stdin() || streams.tty()) {
+            return CompletableFuture.completedFuture(StreamCheck.NONE);
+        }
+        return processes(containerId)
+                .thenApply(found -> found.map(processes -> expectExec(containerId, processes))
+                        .orElse(StreamCheck.NONE));
+    }
+
+    private StreamCheck expectExec(String containerId, Path processes) {
+        // The first call of a native function is slow, and must not happen while the process starts.
+        try (Descriptor _ = Descriptor.of(processes)) {
+            return execs.expect(containerId, processes);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot watch " + processes + " to keep the command's input open", e);
+        }
+    }
+
+    private void holdExec(String containerId, Path folder, Runnable onFinished) {
+        try {
+            Optional<ProcessFifos> process = poll(folder, () -> ProcessFifos.in(folder));
+            if (process.isEmpty() || !process.get().hasInput()) {
+                return;
+            }
+            Optional<OutputEnds> hold = poll(folder, process.get()::holdOutput);
+            if (hold.isPresent()) {
+                try (OutputEnds _ = hold.get()) {
+                    exits.await(containerId, process.get());
+                    onFinished.run();
+                }
+            }
+            discardUnreadInput(process.get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Repeats the attempt until it has a result, or the folder is gone. */
+    private static <T> Optional<T> poll(Path folder, Supplier<Optional<T>> attempt) throws InterruptedException {
+        Optional<T> result = attempt.get();
+        for (Duration pause = POLL; result.isEmpty() && Files.exists(folder); pause = ContainerdExits.longer(pause)) {
+            Thread.sleep(pause);
+            result = attempt.get();
+        }
+        return result;
+    }
+
+    /** containerd reports no result while it waits to write input, which nobody reads after the process has ended. */
+    private static void discardUnreadInput(ProcessFifos process) throws InterruptedException {
+        for (Duration pause = POLL; process.exist(); pause = ContainerdExits.longer(pause)) {
+            if (process.hasOutputEnded()) {
+                process.discardInput();
+            }
+            Thread.sleep(pause);
+        }
+    }
+
+    /** Holds the output of a container with input from before its start, because it may close its output before anybody attaches. */
+    CompletionStage<Void> start(String containerId, Supplier<CompletionStage<Void>> start) {
+        return processes(containerId).exceptionally(_ -> Optional.empty()).thenCompose(processes -> {
+            CompletableFuture<Void> started = new CompletableFuture<>();
+            processes
+                    .flatMap(found -> ProcessFifos.ofMainProcess(found, containerId))
+                    .filter(ProcessFifos::hasInput)
+                    .ifPresent(process -> holdContainer(process, started));
+            return start.get().whenComplete((_, _) -> started.complete(null));
+        });
+    }
+
+    /** Also holds a container's output again after a restart of the node or of containerd. */
+    CompletionStage<StreamCheck> prepareAttach(String containerId, Streams streams) {
+        if (streams.tty()) {
+            return CompletableFuture.completedFuture(StreamCheck.NONE);
+        }
+        return processes(containerId)
+                .thenApply(processes -> processes
+                        .flatMap(found -> ProcessFifos.ofMainProcess(found, containerId))
+                        .map(process -> prepareAttach(process, streams))
+                        .orElse(StreamCheck.NONE));
+    }
+
+    private StreamCheck prepareAttach(ProcessFifos process, Streams streams) {
+        Optional<HeldContainer> held = holdContainer(process, CompletableFuture.completedFuture(null));
+        if (held.isPresent()) {
+            return held.get();
+        }
+        if (streams.stdin() && process.hasInput()) {
+            throw new IllegalStateException(
+                    "the container has closed its stdout or stderr, so the container runtime would drop the input");
+        }
+        return StreamCheck.NONE;
+    }
+
+    /** Empty if its output has ended already. */
+    private synchronized Optional<HeldContainer> holdContainer(ProcessFifos process, CompletableFuture<Void> started) {
+        HeldContainer known = containers.get(process.id());
+        if (known != null) {
+            return Optional.of(known);
+        }
+        Optional<OutputEnds> hold = process.holdOutput();
+        Optional<OutputEnds> readers = hold.flatMap(_ -> process.observeOutput());
+        if (readers.isEmpty()) {
+            hold.ifPresent(OutputEnds::close);
+            return Optional.empty();
+        }
+        HeldContainer container = new HeldContainer(readers.get());
+        containers.put(process.id(), container);
+        Thread.startVirtualThread(() -> follow(process, hold.orElseThrow(), started, container));
+        return Optional.of(container);
+    }
+
+    private void follow(
+            ProcessFifos process, OutputEnds hold, CompletableFuture<Void> started, HeldContainer container) {
+        try (container) {
+            try (hold) {
+                started.join();
+                if (!exits.await(process.id(), process)) {
+                    return;
+                }
+                container.exited();
+            }
+            do {
+                Thread.sleep(LAST_OUTPUT);
+            } while (process.exist());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            forget(process.id());
+        }
+    }
+
+    private synchronized void forget(String containerId) {
+        containers.remove(containerId);
+    }
+
+    /** The folder that has a folder of pipes for each process of the container; empty if the runtime has none. */
+    private CompletionStage<Optional<Path>> processes(String containerId) {
+        if (!isContainerd) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return stateFolder()
+                .thenApplyAsync(
+                        state -> Optional.of(Path.of(state, "containers", containerId, "io"))
+                                .filter(folder -> folder.isAbsolute() && Files.isDirectory(folder)),
+                        Thread::startVirtualThread);
+    }
+
+    private CompletionStage<String> stateFolder() {
+        String known = stateFolder;
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        return details.get().thenApply(status -> {
+            String told = Json.text(Json.read(status.getInfoOrDefault("config", "{}")), "stateDir");
+            stateFolder = told;
+            return told;
+        });
+    }
+
+    @Override
+    public void close() {
+        execs.close();
+    }
+}
