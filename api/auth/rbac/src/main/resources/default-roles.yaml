@@ -405,7 +405,7 @@ roles:
     accounts: [kube-system/volumeattributesclass-protection-controller]
   system:controller:resource-claim-controller:
     rules:
-      - read core pods
+      - read,delete core pods
       - update core pods/finalizers
       - read,create,delete resource.k8s.io resourceclaims
       - update,patch resource.k8s.io resourceclaims,resourceclaims/status

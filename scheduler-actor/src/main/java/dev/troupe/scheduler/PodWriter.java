@@ -102,7 +102,10 @@ final class PodWriter {
         }
     }
 
-    /** Completes only if the pod was still pending, and no binding for an earlier version of it can succeed any more. */
+    /**
+     * Completes only if the pod was still pending, and no binding for an earlier version of it can succeed any more. The probe time is
+     * the mark that {@code PodResourceClaims.wasFenced} reads.
+     */
     CompletionStage<Void> fence(PodInfo pod, String reason, String message) {
         events.record(pod.object(), "", "Warning", "FailedScheduling", message, scheduler);
         ObjectNode patch = forThisVersion(pod);

@@ -116,7 +116,7 @@ final class Chains {
             case SURPLUS, CORRECTS, UNUSED, CONFIG -> acted.get();
             case PREEMPTED, BELONGS, VOLUME -> search.creation(acted.get());
             case GUARD -> UndoneChanges.by(search, row).stream().findFirst().orElse(null);
-            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, STOPPED -> null;
+            case LIMIT, EXPIRED, CONCLUDED, OVERTAKEN, METRICS, SILENT, REBALANCED, DEALLOCATED, STOPPED -> null;
         };
     }
 

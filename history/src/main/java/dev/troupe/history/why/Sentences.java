@@ -148,6 +148,7 @@ final class Sentences {
             case CORRECTS -> " as a correction";
             case ENDED -> " to replace it";
             case UNUSED -> ", since its pod was done";
+            case DEALLOCATED -> ", since its ResourceClaim was deallocated";
             case LIMIT -> ", since only a limited number of old ones is kept";
             case EXPIRED -> ", since its ttlSecondsAfterFinished was over";
             case CONCLUDED -> ", since the Job was over" + note;

@@ -1,6 +1,7 @@
 package dev.troupe.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.troupe.simulator.cluster.ClusterSimulator;
 import dev.troupe.simulator.cluster.RolloutSimulator;
@@ -8,6 +9,7 @@ import dev.troupe.simulator.cluster.VolumeSimulator;
 import dev.troupe.simulator.members.MembersSimulator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,13 @@ class FailedSeedsTest {
     @Test
     void cluster() {
         assertPass(new ClusterSimulator(), CLUSTER);
+    }
+
+    /** The two schedulers meet only without these faults of the seed. */
+    @Test
+    void aPodThatTwoSchedulersLeaveWithoutItsClaimIsReplaced() {
+        assertThatNoException()
+                .isThrownBy(() -> new ClusterSimulator().simulate(new Run(1799122013218L, Set.of(1, 3), null)));
     }
 
     @Test

@@ -26,7 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Follows pods and their ResourceClaims. A key is a pod, which gets its claims ({@link ClaimSupply}), or a claim, which loses the pods
- * that have ended ({@link ClaimRelease}). The scheduler allocates the devices.
+ * that have ended ({@link ClaimRelease}). The scheduler allocates the devices. A bound pod that has lost them is ended
+ * ({@link StrandedPods}).
  */
 public final class ResourceClaimController implements Reconciler<ResourceKey> {
     static final String COMPONENT = "resource-claim-controller";
@@ -34,6 +35,7 @@ public final class ResourceClaimController implements Reconciler<ResourceKey> {
     private final ChangeFeed feed;
     private final ClaimSupply supply;
     private final ClaimRelease release;
+    private final StrandedPods stranded;
 
     /** The claims and templates that each pod names, while it may still start. */
     private final Map<ResourceKey, Set<ResourceKey>> namedByPod = new HashMap<>();
@@ -45,6 +47,7 @@ public final class ResourceClaimController implements Reconciler<ResourceKey> {
         this.feed = context.feed();
         this.supply = new ClaimSupply(context, writer);
         this.release = new ClaimRelease(context, writer);
+        this.stranded = new StrandedPods(context, writer);
     }
 
     /** Creates the actor that runs once in the cluster. */
@@ -110,7 +113,11 @@ public final class ResourceClaimController implements Reconciler<ResourceKey> {
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         return feed.find(key)
-                .map(object -> key.resource().equals(Resources.PODS) ? supply.to(object) : release.of(object))
+                .map(object -> key.resource().equals(Resources.PODS) ? reconcilePod(object) : release.of(object))
                 .orElseGet(ReconcileResult::nothing);
+    }
+
+    private CompletionStage<ReconcileResult> reconcilePod(StoredObject pod) {
+        return stranded.lostClaim(pod).map(claim -> stranded.end(pod, claim)).orElseGet(() -> supply.to(pod));
     }
 }

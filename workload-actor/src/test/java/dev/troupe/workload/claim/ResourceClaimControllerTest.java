@@ -3,8 +3,13 @@ package dev.troupe.workload.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
+import dev.troupe.api.view.PodStatusView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodResourceClaims;
@@ -158,5 +163,57 @@ final class ResourceClaimControllerTest {
         start();
         cluster.delete(claim.key());
         await().until(() -> cluster.committed(Resources.RESOURCE_CLAIMS).isEmpty());
+    }
+
+    /** A pod that a scheduler has bound after a fence, with a claim of its own name that is reserved for it. */
+    private StoredObject boundAfterFence(String name, String phase) {
+        StoredObject pod = world.pod(name, "node-1", "'resourceClaimName':'" + name + "'");
+        world.allocate(world.create("ResourceClaim", name, "{}"), "", pod);
+        return cluster.edit(pod.key(), tree -> {
+            ObjectNode status = Json.child(tree, "status").put("phase", phase);
+            Conditions.set(status, "PodScheduled", true, world.clock.instant())
+                    .put("lastProbeTime", "2026-01-01T00:00:00Z");
+        });
+    }
+
+    private void deallocate(String claim) {
+        cluster.edit(new ResourceKey(Resources.RESOURCE_CLAIMS, "default", claim), tree -> tree.putObject("status"));
+    }
+
+    private PodStatusView status(StoredObject pod) {
+        return cluster.existing(pod.key()).asPod().status();
+    }
+
+    @Test
+    void failsAPodThatWasBoundWhileItsClaimWasDeallocated() {
+        StoredObject served = boundAfterFence("served", "Pending");
+        StoredObject stranded = boundAfterFence("stranded", "Pending");
+        world.create("ResourceClaim", "shared", "{}");
+        StoredObject placedByHand = world.pod("by-hand", "node-1", SHARED);
+        start();
+        deallocate("stranded");
+        await().until(() -> status(stranded).phase().equals("Failed"));
+        assertThat(status(stranded).reason()).isEqualTo("ResourceClaimLost");
+        assertThat(status(stranded).message()).contains("ResourceClaim stranded was deallocated");
+        assertThat(status(stranded).condition("DisruptionTarget").isTrue()).isTrue();
+        assertThat(List.of(served, placedByHand))
+                .noneMatch(pod -> status(pod).condition("DisruptionTarget").exists());
+    }
+
+    @Test
+    void deletesAStrandedPodThatMayRunInsteadOfCallingItStopped() {
+        StoredObject running = boundAfterFence("running", "Running");
+        StoredObject exclusive = boundAfterFence("exclusive", "Pending");
+        cluster.edit(
+                exclusive.key(), tree -> tree.withObject("/metadata/annotations").put(StopAfter.ANNOTATION, "never"));
+        for (StoredObject pod : List.of(running, exclusive)) {
+            cluster.edit(pod.key(), tree -> tree.withArray("/metadata/finalizers").add("example.com/keep"));
+            deallocate(pod.key().name());
+        }
+        start();
+        for (StoredObject pod : List.of(running, exclusive)) {
+            await().until(() -> cluster.existing(pod.key()).header().terminating());
+            assertThat(status(pod).isFinished()).isFalse();
+        }
     }
 }

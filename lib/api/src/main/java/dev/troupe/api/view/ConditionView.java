@@ -42,6 +42,10 @@ public final class ConditionView {
         return Json.text(tree, "message");
     }
 
+    public boolean hasProbeTime() {
+        return tree.hasNonNull("lastProbeTime");
+    }
+
     public @Nullable Instant lastTransitionTime() {
         return ViewFields.time(tree.path("lastTransitionTime"));
     }

@@ -62,6 +62,8 @@ public enum Reason {
     BELONGS,
     /** In this very row the pod that owns the object was done, and so has no more use for it. */
     UNUSED,
+    /** A ResourceClaim of the bound pod has lost its devices. */
+    DEALLOCATED,
     /** The VolumeOperation in this row moves a volume of the pod, or replaces its content. */
     VOLUME,
     /** In this very row a ConfigMap or Secret changed, for which the workload asks to be restarted. */

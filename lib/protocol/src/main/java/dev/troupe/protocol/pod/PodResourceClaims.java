@@ -34,4 +34,12 @@ public final class PodResourceClaims {
         names.remove("");
         return names;
     }
+
+    /**
+     * Whether a scheduler has fenced the pod, as it does before each deallocation of the pod's claims. Only the fence gives the condition
+     * PodScheduled a probe time, and the binding keeps it.
+     */
+    public static boolean wasFenced(PodView pod) {
+        return pod.status().condition("PodScheduled").hasProbeTime();
+    }
 }

@@ -51,12 +51,16 @@ public final class Reservations {
         return claim.view().path("status").path("allocation").isObject();
     }
 
+    public static boolean isReservedFor(StoredObject claim, StoredObject pod) {
+        return pods(claim).stream().anyMatch(user -> user.is(pod));
+    }
+
     /** The status patch that adds a pod; empty if the pod is a user already, or cannot become one. */
     public static Optional<ObjectNode> reserve(StoredObject claim, StoredObject pod) {
         if (!isAllocated(claim)
                 || claim.header().terminating()
                 || users(claim).size() >= USERS_MAX
-                || pods(claim).stream().anyMatch(user -> user.is(pod))) {
+                || isReservedFor(claim, pod)) {
             return Optional.empty();
         }
         ObjectNode patch = patch(claim);
