@@ -209,7 +209,8 @@ public record ObjectLayer(
                 nodes -> metrics.thenCompose(answering -> answering.of(nodes)),
                 (caller, query) -> adapters.thenCompose(answering -> answering.read(caller, query)),
                 NodeLeaseSetup.defaultStopAfter(system),
-                podSigner);
+                podSigner,
+                Persistence.get(system).secretEncryption());
     }
 
     private static PodSigner podSigner(Config config, AccessControl access) {

@@ -43,6 +43,7 @@ import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.state.LogCommand;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.journal.EntityJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -194,6 +195,11 @@ public final class Persistence implements Extension {
     /** The cluster's history in the journal. */
     public ClusterHistory history() {
         return history;
+    }
+
+    /** Returns what a StorageVersionMigration of Secrets does. */
+    public SecretEncryption secretEncryption() {
+        return () -> CompletableFuture.supplyAsync(history::encryptSecrets, Thread::startVirtualThread);
     }
 
     /** Returns the source from which scheduled backups read. */

@@ -11,6 +11,7 @@ import dev.troupe.engine.Allocator;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.pki.CertificateRequest;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.rbac.RbacIndex;
@@ -52,11 +53,12 @@ public final class KindRegistry {
      * @param adapters their other metrics
      * @param stopAfter the default for pods of StatefulSets
      * @param podSigner answers the requests for certificates of pods
+     * @param secrets for migrations of Secrets
      */
     public static Map<String, Controller> controllers(
-            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter, PodSigner podSigner) {
+            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter, PodSigner podSigner, SecretEncryption secrets) {
         return byResource(
-                Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter, podSigner));
+                Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter, podSigner, secrets));
     }
 
     /** The resources whose objects have controllers. */

@@ -10,6 +10,7 @@ import dev.troupe.api.StopAfter;
 import dev.troupe.apiserver.table.TablePrinters;
 import dev.troupe.certificates.pod.PodSigner;
 import dev.troupe.engine.ResourceStrategy;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.testkit.InMemoryCluster;
 import java.time.InstantSource;
@@ -53,7 +54,7 @@ class KindRegistryTest {
                                 nodes -> CompletableFuture.completedFuture(List.of()),
                                 (_, _) -> CompletableFuture.completedFuture(List.of()),
                                 StopAfter.NEVER,
-                                PodSigner.NONE)
+                                PodSigner.NONE, SecretEncryption.NONE)
                         .keySet())
                 .isEqualTo(KindRegistry.controlled(kinds))
                 .contains(Resources.DEPLOYMENTS)

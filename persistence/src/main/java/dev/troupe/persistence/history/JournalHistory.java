@@ -333,6 +333,22 @@ public final class JournalHistory implements ClusterHistory {
         }
     }
 
+    /** Encrypts the Secrets in all databases with the newest key. Blocks, and returns the number of rewritten rows. */
+    public long encryptSecrets() {
+        replicas.catchUp();
+        return encryptOwnSecrets() + replicas.encryptSecretsOfOthers();
+    }
+
+    /** The same for this node's database alone. */
+    public long encryptOwnSecrets() {
+        try {
+            cipher.reload();
+            return sweep().run();
+        } catch (SQLException e) {
+            throw ApiException.unavailable(Failures.text(e), RETRY_AFTER_SECONDS);
+        }
+    }
+
     private <T> T reading(Reading<T> reading) {
         return reading(sharedPace, reading);
     }

@@ -23,6 +23,11 @@ public interface Replicas {
         cipher.rotate();
     }
 
+    /** Returns when no other database has a Secret with an older key, with the number of rewritten rows. */
+    default long encryptSecretsOfOthers() {
+        return 0;
+    }
+
     /** Compares the others with this node. */
     default MemberVerdict compare(Consumer<VerificationError> each) {
         return new MemberVerdict(0, 0);

@@ -35,6 +35,7 @@ public final class JournalGroup implements Replicas {
     private final ReadBarrier barrier;
     private final CopyService copies;
     private final MemberComparison comparison;
+    private final MemberSecrets secrets;
 
     /** Starts this node's member. Its database must be at a position of the group's log. */
     JournalGroup(MemberMachine machine, MemberFiles.MemberIdentity identity, MemberHost host)
@@ -56,6 +57,7 @@ public final class JournalGroup implements Replicas {
         questions().answerSlowly(MemberAdmission.ADMIT, admit -> MemberAdmission.admit(member, this, admit));
         this.copies = new CopyService(member);
         this.comparison = new MemberComparison(member, this);
+        this.secrets = new MemberSecrets(member, this);
         MemberMetrics.started(standings);
         host.compact(state().compacted());
     }
@@ -182,6 +184,11 @@ public final class JournalGroup implements Replicas {
     public void rotateKey(RowCipher cipher) throws SQLException {
         RowCipher.NewKey key = cipher.newKey();
         decide(new LogCommand.AddKey(key.id(), key.wrapped(), System.currentTimeMillis()));
+    }
+
+    @Override
+    public long encryptSecretsOfOthers() {
+        return secrets.encryptOthers();
     }
 
     @Override

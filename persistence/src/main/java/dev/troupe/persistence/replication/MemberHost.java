@@ -20,6 +20,9 @@ public interface MemberHost {
     /** Another member has added a key for Secrets. */
     void keyChanged();
 
+    /** Encrypts the Secrets in this member's database with the newest key. Blocks, and returns the number of rewritten rows. */
+    long encryptSecrets();
+
     /** Deletions up to this revision count as gone. */
     void forgotten(long revision);
 

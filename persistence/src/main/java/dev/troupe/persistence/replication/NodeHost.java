@@ -33,6 +33,11 @@ record NodeHost(ReplicationSettings settings, JournalParts parts) implements Mem
     }
 
     @Override
+    public long encryptSecrets() {
+        return parts.history().encryptOwnSecrets();
+    }
+
+    @Override
     public void forgotten(long revision) {
         parts.forgotten().decided(revision);
     }

@@ -16,6 +16,8 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.DatabaseAddress;
+import dev.troupe.persistence.encryption.KeyEncryptionKey;
+import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.support.Entries;
 import dev.troupe.persistence.support.TestDatabase;
 import dev.troupe.persistence.support.TestNode;
@@ -23,6 +25,7 @@ import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
@@ -140,6 +143,21 @@ class ITSecretEncryption {
             assertThat(column(database, KEYS)).hasSize(1).isNotEqualTo(before);
             assertThat(state(node.persistence().history(), 2))
                     .containsExactly("secrets/default/a@1 hunter2", "secrets/default/b@2 hunter2");
+        }
+    }
+
+    @Test
+    void aMigrationFinishesARotationThatWasInterrupted() throws Exception {
+        try (TestNode node = new TestNode(with(database, "ca.key"))) {
+            node.put(secret("a"), "hunter2");
+            List<String> before = column(database, KEYS);
+            RowCipher.open(node.persistence().database(), KeyEncryptionKey.read(files.resolve("ca.key")), false).rotate();
+            assertThat(column(database, KEYS)).isEqualTo(before);
+
+            SecretEncryption encryption = node.persistence().secretEncryption();
+            assertThat(encryption.encryptAll().toCompletableFuture().join()).isEqualTo(1);
+            assertThat(column(database, KEYS)).hasSize(1).isNotEqualTo(before);
+            assertThat(encryption.encryptAll().toCompletableFuture().join()).isZero();
         }
     }
 

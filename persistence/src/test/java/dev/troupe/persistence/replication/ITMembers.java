@@ -19,6 +19,7 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.PointInTime;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.journal.EntryCodec;
 import java.io.IOException;
 import java.time.Instant;
@@ -148,10 +149,14 @@ class ITMembers {
     void aMemberThatWasAwayDuringAPurgeCopiesADatabase() throws Exception {
         TestNode node = members.node("a");
         node.put(secret("deleted"), "hunter2");
+        SecretEncryption encryption = node.persistence().secretEncryption();
+        assertThat(encryption.encryptAll()).succeedsWithin(TestMembers.TIMEOUT);
         members.stop("c");
         node.put(map("meanwhile"), "one");
         node.delete(secret("deleted"));
         assertThat(node.persistence().history().rotateSecretKey()).isPositive();
+        assertThatThrownBy(encryption.encryptAll().toCompletableFuture()::join)
+                .hasMessageContaining("the control node c has not confirmed the encryption");
         node.put(secret("late"), "hunter3");
         long compacted = node.put(map("meanwhile"), "two").revision();
         node.persistence().history().compact(compacted);

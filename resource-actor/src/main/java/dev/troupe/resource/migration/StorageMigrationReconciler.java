@@ -2,6 +2,7 @@ package dev.troupe.resource.migration;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
@@ -12,6 +13,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The stored objects are the only record of the progress. So after a failover, and after a change of the definition, the
  * migration begins again and finds what is left. It succeeds only when a search through all objects finds no outdated one.
+ *
+ * <p>The stored form of Secrets is their encryption, so their migration brings all rows to the newest key.
  */
 final class StorageMigrationReconciler implements ObjectReconciler {
     private static final int OBJECTS_AT_ONCE = 20;
@@ -48,12 +52,11 @@ final class StorageMigrationReconciler implements ObjectReconciler {
     private static final String COMPLETED = "Migration completed";
     private static final String ONE_FORM =
             COMPLETED + ". Nothing was rewritten, because this resource has only one stored form.";
-    private static final String SECRET_KEYS = " This says nothing about encryption keys:"
-            + " `troupe history rotate-secret-key` itself encrypts all Secrets with the new key.";
 
     private final ResourceKey key;
     private final Controller.Context context;
     private final ObjectWriter writer;
+    private final SecretEncryption secrets;
     private @Nullable Pass pass;
 
     /** The work for one generation of the definition. */
@@ -90,7 +93,8 @@ final class StorageMigrationReconciler implements ObjectReconciler {
         }
     }
 
-    StorageMigrationReconciler(ResourceKey key, Controller.Context context) {
+    StorageMigrationReconciler(ResourceKey key, Controller.Context context, SecretEncryption secrets) {
+        this.secrets = secrets;
         this.key = key;
         this.context = context;
         this.writer = new ObjectWriter(context, "storage-version-migrator-controller");
@@ -123,9 +127,11 @@ final class StorageMigrationReconciler implements ObjectReconciler {
         if (migration.isOver()) {
             return ReconcileResult.nothing();
         }
+        if (migration.resource().equals(Resources.SECRETS)) {
+            return migration.hasBegun() ? encryptSecrets(migration) : begin(migration);
+        }
         if (migration.isOfBuiltInKind()) {
-            String message = migration.resource().equals(Resources.SECRETS) ? ONE_FORM + SECRET_KEYS : ONE_FORM;
-            return report(migration.succeeded(message, context.feed().head(), now()));
+            return report(migration.succeeded(ONE_FORM, context.feed().head(), now()));
         }
         MigratedDefinition definition = context.feed()
                 .find(ResourceKey.clusterScoped(Resources.CUSTOM_RESOURCE_DEFINITIONS, migration.resource()))
@@ -141,8 +147,7 @@ final class StorageMigrationReconciler implements ObjectReconciler {
             return ReconcileResult.nothing();
         }
         if (!migration.hasBegun()) {
-            return report(
-                    migration.running("The migration is running", context.feed().head(), now()));
+            return begin(migration);
         }
         if (!definition.announces(key.name())) {
             return ReconcileResult.of(writer.status(definition.object().key(), definition.running(key.name(), now())));
@@ -151,6 +156,26 @@ final class StorageMigrationReconciler implements ObjectReconciler {
             pass = new Pass(definition, now());
         }
         return pass.isGraceOver ? rewrite(migration, definition, pass) : awaitGrace(pass);
+    }
+
+    private CompletionStage<ReconcileResult> begin(StorageMigration migration) {
+        return report(
+                migration.running("The migration is running", context.feed().head(), now()));
+    }
+
+    private CompletionStage<ReconcileResult> encryptSecrets(StorageMigration migration) {
+        return secrets.encryptAll()
+                .handle((rows, failure) -> {
+                    if (failure != null) {
+                        String message = "Secrets may still have an older key. When all control nodes run this version and"
+                                + " `troupe status` shows no problem, create the migration again. The cause: "
+                                + Failures.text(failure);
+                        return migration.failed(message, now());
+                    }
+                    String message = COMPLETED + ". No stored Secret has an older key. Rewritten rows: " + rows + '.';
+                    return migration.succeeded(message, context.feed().head(), now());
+                })
+                .thenCompose(this::report);
     }
 
     private CompletionStage<ReconcileResult> failWithoutDefinition(StorageMigration migration) {

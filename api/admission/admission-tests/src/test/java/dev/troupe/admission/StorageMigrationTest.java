@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -58,6 +59,7 @@ final class StorageMigrationTest {
     private final ManualClock clock = new ManualClock(Instant.now()).driving(ActorTime.of(actors.system())::advance);
     private final Kinds kinds = Kinds.ofCluster();
     private final InMemoryCluster cluster = new InMemoryCluster(clock, kinds);
+    private final CompletableFuture<Long> encrypted = new CompletableFuture<>();
     private ServerFixture server;
     private WebhookServer hooks;
     private Controller.Context context;
@@ -131,7 +133,7 @@ final class StorageMigrationTest {
     /** Does what the entity does. */
     private ActorRef<Controller.SelfChanged> run(ResourceKey key) {
         ActorRef<Controller.SelfChanged> controller =
-                actors.spawn(new StorageMigrationController().start(key, context));
+                actors.spawn(new StorageMigrationController(() -> encrypted).start(key, context));
         cluster.follow(
                 FeedFilter.of(key.resource()).named(key.name()),
                 change -> controller.tell(new Controller.SelfChanged(change.object())));
@@ -292,10 +294,31 @@ final class StorageMigrationTest {
     }
 
     @Test
-    void saysThatItRewritesNoSecret() {
+    void succeedsForSecretsOnlyWhenAllRowsHaveTheNewestKey() {
         ResourceKey key = migration("m", "", "secrets");
         run(key);
+        awaitCondition(key, "Running");
+        assertThat(message(key, "Succeeded")).isEmpty();
+        encrypted.complete(3L);
         awaitCondition(key, "Succeeded");
-        assertThat(message(key, "Succeeded")).contains("Nothing was rewritten", "rotate-secret-key");
+        assertThat(message(key, "Succeeded")).contains("Rewritten rows: 3");
+    }
+
+    @Test
+    void failsIfASecretMayHaveAnOlderKey() {
+        encrypted.completeExceptionally(new IllegalStateException("node-3 does not answer"));
+        ResourceKey key = migration("m", "", "secrets");
+        run(key);
+        awaitCondition(key, "Failed");
+        assertThat(message(key, "Failed")).contains("older key", "create the migration again", "node-3 does not answer");
+        assertThat(message(key, "Succeeded")).isEmpty();
+    }
+
+    @Test
+    void saysThatOtherBuiltInKindsHaveOneStoredForm() {
+        ResourceKey key = migration("m", "", "configmaps");
+        run(key);
+        awaitCondition(key, "Succeeded");
+        assertThat(message(key, "Succeeded")).contains("Nothing was rewritten");
     }
 }

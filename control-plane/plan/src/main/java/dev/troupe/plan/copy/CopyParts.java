@@ -11,6 +11,7 @@ import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.rbac.RbacIndex;
@@ -65,7 +66,7 @@ public record CopyParts(
                         ranges.clusterIps(() -> context.get().feed()),
                         ranges.dns(config, () -> context.get().feed()),
                         roles),
-                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter, PodSigner.NONE),
+                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter, PodSigner.NONE, SecretEncryption.NONE),
                 clock);
     }
 }

@@ -127,6 +127,11 @@ final class Jvm implements MemberHost {
     }
 
     @Override
+    public long encryptSecrets() {
+        return 0; // no run has Secrets
+    }
+
+    @Override
     public void forgotten(long revision) {
         entities.forgotten.decided(revision);
     }
