@@ -14,7 +14,7 @@ spec:
     metadata:
       labels: {app: ledger}
       annotations:
-        # A node that is cut off kills its member, and only then does a replacement start.
+        # A node that is cut off kills its member, and a replacement starts then instead of after five minutes.
         troupe.dev/stop-after: 15s
     spec:
       serviceAccountName: ledger

@@ -1,5 +1,6 @@
-# DO NOT COPY. This patch of the Deployment removes three safeguards, so that chaos/unsafe.yaml ends with two singletons.
+# DO NOT COPY. This patch of the Deployment removes four safeguards, so that chaos/unsafe.yaml ends with two singletons.
 spec:
+  strategy: {rollingUpdate: {maxSurge: 1}}
   template:
     metadata:
       annotations:

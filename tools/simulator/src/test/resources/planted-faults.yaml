@@ -73,6 +73,13 @@
   wrong: "ExclusivePods.certainlyStoppedAfter(pod, context.feed()).map(_ -> Duration.ZERO).orElse(null)"
   breaks: "no exclusive pod runs twice"
 
+- name: a pod with Recreate runs twice
+  simulator: cluster
+  file: lib/protocol/src/main/java/dev/troupe/protocol/pod/NoSurge.java
+  right: '.equals("Recreate")'
+  wrong: '.equals("recreate")'
+  breaks: "no pod with Recreate is replaced early"
+
 - name: a device is given to two pods
   simulator: cluster
   file: scheduler-actor/placement/src/main/java/dev/troupe/placement/device/Grant.java

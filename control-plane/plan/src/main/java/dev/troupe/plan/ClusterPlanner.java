@@ -91,6 +91,7 @@ public final class ClusterPlanner implements Planner {
                 after = copy.settle();
             }
             if (!request.lose().isEmpty()) {
+                loss.reportWaitingPods(copy.feed(), report, new Workloads(readable, after));
                 loss.run(copy, report);
                 after = copy.settle();
             }

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
 import dev.troupe.cluster.nodelifecycle.plan.NodeSummary;
+import dev.troupe.cluster.nodelifecycle.plan.PodLossPlan;
 import dev.troupe.plan.copy.ClusterCopy;
 import dev.troupe.plan.report.FindingSubject;
 import dev.troupe.plan.report.PlanReporter;
+import dev.troupe.plan.report.Workloads;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.NoSurge;
+import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.simulation.FindingType;
 import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.binding.Claim;
@@ -65,6 +70,24 @@ record LossStep(List<String> nodes, CallerRights rights, boolean needsMajority) 
         }
         reportVolumes(copy.feed(), report);
         copy.lose(Set.copyOf(nodes));
+    }
+
+    /** Names the pods that will wait for their eviction. The copy's time passes beyond it, so its end does not show the wait. */
+    void reportWaitingPods(ChangeFeed feed, PlanReporter report, Workloads workloads) {
+        FeedFilter lost = FeedFilter.of(Resources.PODS)
+                .matching(pod -> nodes.contains(pod.header().nodeName()) && !PodPhases.finished(pod));
+        for (StoredObject pod : feed.list(lost).objects()) {
+            Optional<NoSurge> noSurge = NoSurge.of(pod, feed);
+            if (noSurge.isPresent() && PodLossPlan.isReplaceable(pod, feed)) {
+                String reason = noSurge.get()
+                        .reasonFor(resource -> rights.mayList(resource, pod.key().namespace()));
+                report.addPod(
+                        FindingType.REPLACED_LATE,
+                        workloads.of(pod),
+                        "is replaced only after its eviction, because " + reason + "; " + StopAfter.ANNOTATION
+                                + " makes that faster");
+            }
+        }
     }
 
     /** A volume is lost if it lies on a node's own disk, and only lost nodes can use it. */

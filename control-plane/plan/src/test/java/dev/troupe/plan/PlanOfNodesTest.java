@@ -70,6 +70,17 @@ class PlanOfNodesTest {
         assertThat(findings(report)).containsExactly("no-node pinned", "unavailable pinned", "no-endpoints pinned");
     }
 
+    @Test
+    void aLossNamesTheWorkloadsThatWaitForTheEviction() {
+        cluster.create(deployment("writer", 3, "1m", "strategy: {type: Recreate}", ""));
+        cluster.create(deployment("web", 3, "1m", "", ""));
+        JsonNode report = cluster.plan(ofNodes("lose", "node-1"), ADMIN);
+        assertThat(pods(report))
+                .containsExactlyInAnyOrder("writer restart=1 start=0 stop=0", "web restart=1 start=0 stop=0");
+        assertThat(findings(report)).containsExactly("replaced-late writer");
+        assertThat(message(report, "replaced-late writer")).contains("the strategy Recreate", "troupe.dev/stop-after");
+    }
+
     private static String volume(String name, String source, String nodes) {
         return """
                 ---

@@ -61,18 +61,14 @@ record PresentState(HistoryParts parts, UserInfo caller) {
 
     /** Why a workload is not as it should be: pods that it cannot create, and pods to ask about next. */
     Optional<WhyAnswer> trouble(StoredObject workload) {
-        List<StoredObject> owners = new ArrayList<>(List.of(workload));
-        for (String resource : List.of(Resources.REPLICA_SETS, Resources.JOBS)) {
-            list(resource, workload, owned(Set.of(workload.header().uid()))).forEach(owners::add);
-        }
+        List<StoredObject> owners = podOwners(workload);
         List<String> lines = new ArrayList<>();
         for (StoredObject owner : owners) {
             if (Conditions.isTrue(owner.view(), "ReplicaFailure")) {
                 lines.add(Json.text(Conditions.find(owner.view(), "ReplicaFailure"), "message"));
             }
         }
-        Set<String> uids = owners.stream().map(owner -> owner.header().uid()).collect(Collectors.toSet());
-        list(Resources.PODS, workload, owned(uids))
+        pods(owners)
                 .filter(pod ->
                         !pod.header().terminating() && isTroubled(pod.asPod().status()))
                 .limit(MAX_SHOWN)
@@ -85,6 +81,37 @@ record PresentState(HistoryParts parts, UserInfo caller) {
                         "unready",
                         Sentences.name(workload) + " lacks ready pods",
                         lines.stream().distinct().toList()));
+    }
+
+    /** What a pod waits for on a lost node. For a workload that lacks ready pods, the same for its first pods. */
+    List<WhyAnswer> waits(StoredObject object) {
+        Stream<StoredObject> pods;
+        if (object.key().resource().equals(Resources.PODS)) {
+            pods = Stream.of(object);
+        } else if (object.view().at("/status/readyReplicas").asInt()
+                < object.view().at("/spec/replicas").asInt()) {
+            pods = pods(podOwners(object));
+        } else {
+            return List.of();
+        }
+        Predicate<String> mayList = resource -> mayList(resource, object.key().namespace());
+        return pods.flatMap(pod -> new LostNodeWait(parts.feed(), pod, mayList).answer().stream())
+                .limit(MAX_SHOWN)
+                .toList();
+    }
+
+    /** The workload, followed by its ReplicaSets and Jobs. */
+    private List<StoredObject> podOwners(StoredObject workload) {
+        List<StoredObject> owners = new ArrayList<>(List.of(workload));
+        for (String resource : List.of(Resources.REPLICA_SETS, Resources.JOBS)) {
+            list(resource, workload, owned(Set.of(workload.header().uid()))).forEach(owners::add);
+        }
+        return owners;
+    }
+
+    private Stream<StoredObject> pods(List<StoredObject> owners) {
+        Set<String> uids = owners.stream().map(owner -> owner.header().uid()).collect(Collectors.toSet());
+        return list(Resources.PODS, owners.getFirst(), owned(uids));
     }
 
     private static boolean isTroubled(PodStatusView status) {

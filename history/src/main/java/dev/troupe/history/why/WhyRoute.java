@@ -85,6 +85,9 @@ public final class WhyRoute implements HistoryRoute {
                 .of(last)
                 .forEach(difference -> differences.add(difference.shown(gitOps)));
         List<String> missing = missing(keys.getFirst(), explanation, differences, revision);
+        if (now && last.exists()) {
+            present.waits(last.object()).reversed().forEach(answer -> answers.addFirst(answer.chain(gitOps)));
+        }
         if (now && !Chains.isDeleted(last)) {
             present.trouble(last.object()).ifPresent(answer -> answers.addFirst(answer.chain(gitOps)));
         }

@@ -22,6 +22,8 @@ import dev.troupe.protocol.node.RestartGrace;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.DisruptionTarget;
 import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.NoSurge;
+import dev.troupe.protocol.pod.NodeLost;
 import dev.troupe.protocol.pod.PodPhases;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,9 +244,31 @@ final class LostNodePods {
         if (state.reachability() != NodeReachability.LOST || state.brake() == Brake.FULL) {
             return ReconcileResult.nothing();
         }
-        boolean replace = state.brake() == Brake.NONE
+        boolean isReplaceable = state.brake() == Brake.NONE
                 && node.hasUnreachableTaint("NoSchedule")
+                && !pod.asPod().status().condition(NodeLost.CONDITION).isTrue()
                 && PodLossPlan.isReplaceable(pod, context.feed());
+        if (!isReplaceable) {
+            return writeStatus(pod, node, false);
+        }
+        if (NoSurge.of(pod, context.feed()).isPresent()) {
+            return keepWaiting(pod, node);
+        }
+        // A replacement cannot be taken back, and this feed may still lack a new strategy or Service.
+        return context.feed().catchUp().thenCompose(_ -> replaceIfAllowed(pod, node));
+    }
+
+    /** Called on any thread. */
+    private CompletionStage<ReconcileResult> replaceIfAllowed(StoredObject pod, NodeSummary node) {
+        return NoSurge.of(pod, context.feed()).isPresent() ? keepWaiting(pod, node) : writeStatus(pod, node, true);
+    }
+
+    /** Changes of owners and Services do not queue the pod, so it is checked again. */
+    private CompletionStage<ReconcileResult> keepWaiting(StoredObject pod, NodeSummary node) {
+        return writeStatus(pod, node, false).thenApply(ReconcileResult.again(CHECK_INTERVAL)::and);
+    }
+
+    private CompletionStage<ReconcileResult> writeStatus(StoredObject pod, NodeSummary node, boolean replace) {
         ObjectNode patch = PodLossPlan.statusPatch(pod, replace, now());
         if (patch == null) {
             return ReconcileResult.nothing();

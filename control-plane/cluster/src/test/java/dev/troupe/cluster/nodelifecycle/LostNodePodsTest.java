@@ -6,15 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.api.StopAfter;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
+import dev.troupe.controller.ReconcileResult;
 import dev.troupe.protocol.node.RestartGrace;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
 import dev.troupe.protocol.pod.NodeLost;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.PodBuilder;
+import dev.troupe.testkit.WorkloadBuilder;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +28,10 @@ import org.junit.jupiter.api.Test;
 class LostNodePodsTest extends LifecycleHarness {
     private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
+    private final ObjectNode bareSet = cluster.put(Builders.replicaSet("default", "bare")).tree();
+
     private PodBuilder replica(String name, String node) {
-        ObjectNode set = Builders.replicaSet("default", "web").tree();
-        set.withObject("/metadata").put("uid", "set");
-        return Builders.pod("default", name).onNode(node).controlledBy(set).ready(ManualClock.START.minusSeconds(60));
+        return Builders.pod("default", name).onNode(node).controlledBy(bareSet).ready(ManualClock.START.minusSeconds(60));
     }
 
     private ObjectNode pod(String name) {
@@ -109,6 +115,96 @@ class LostNodePodsTest extends LifecycleHarness {
                 .extracting(pod -> pod.key().name())
                 .noneMatch(this::isReady)
                 .noneMatch(this::isReplaced);
+    }
+
+    /** Creates a Deployment with its ReplicaSet and one pod, all of this name. Returns the Deployment's key. */
+    private ResourceKey deploy(String name, UnaryOperator<WorkloadBuilder> strategy) {
+        StoredObject deployment = cluster.put(strategy.apply(Builders.deployment("default", name)));
+        createReplicaUnder(name, deployment.tree());
+        return deployment.key();
+    }
+
+    private void createReplicaUnder(String name, ObjectNode owner) {
+        StoredObject set = cluster.put(Builders.replicaSet("default", name).controlledBy(owner));
+        cluster.create(Builders.pod("default", name)
+                .label("app", name)
+                .onNode("node-1")
+                .controlledBy(set.tree())
+                .ready(ManualClock.START.minusSeconds(60)));
+    }
+
+    private void createService(String namespace, String name, String clusterIp, String selector) {
+        cluster.put((ObjectNode) Json.read("""
+            {"apiVersion":"v1","kind":"Service","metadata":{"namespace":"%s","name":"%s"},
+             "spec":{"clusterIP":"%s","sessionAffinity":"None","selector":{%s}}}""".formatted(namespace, name, clusterIp, selector)));
+    }
+
+    @Test
+    void aDeploymentWithoutSurgeGetsNoEarlyReplacement() {
+        deploy("recreate", WorkloadBuilder::recreate);
+        deploy("zero", each -> each.rollingUpdate("0", "1"));
+        deploy("zero-percent", each -> each.rollingUpdate("0%", "1"));
+        deploy("one", each -> each.rollingUpdate("1", "0"));
+        deploy("ten-percent", each -> each.rollingUpdate("10%", "0"));
+        lose("node-1");
+        pass(60);
+        assertThat(List.of("recreate", "zero", "zero-percent", "one", "ten-percent"))
+                .noneMatch(this::isReady)
+                .filteredOn(this::isReplaced)
+                .containsExactly("one", "ten-percent");
+    }
+
+    @Test
+    void aMemberBehindAHeadlessServiceGetsNoEarlyReplacement() {
+        deploy("member", each -> each.rollingUpdate("1", "0"));
+        deploy("web", each -> each.rollingUpdate("1", "0"));
+        createService("default", "members", "None", "\"app\":\"member\"");
+        createService("default", "web", "10.43.0.9", "\"app\":\"web\"");
+        createService("default", "manual", "None", "");
+        createService("other", "web", "None", "\"app\":\"web\"");
+        lose("node-1");
+        assertThat(List.of("member", "web")).filteredOn(this::isReplaced).containsExactly("web");
+    }
+
+    @Test
+    void anOwnerThatIsNotKnownAllowsNoEarlyReplacement() {
+        deploy("no-set", each -> each.rollingUpdate("1", "0"));
+        cluster.erase(Builders.replicaSet("default", "no-set").key());
+        cluster.erase(deploy("no-deployment", each -> each.rollingUpdate("1", "0")));
+        cluster.erase(deploy("namesake", WorkloadBuilder::recreate));
+        cluster.put(Builders.deployment("default", "namesake").rollingUpdate("1", "0"));
+        createReplicaUnder("operated", (ObjectNode) Json.read("""
+            {"apiVersion":"example.com/v1","kind":"Rollout","metadata":{"name":"operated","uid":"r"}}"""));
+        lose("node-1");
+        assertThat(List.of("no-set", "no-deployment", "namesake", "operated"))
+                .noneMatch(this::isReady)
+                .noneMatch(this::isReplaced);
+    }
+
+    @Test
+    void aFeedThatLagsAllowsNoEarlyReplacement() {
+        deploy("member", each -> each.rollingUpdate("1", "0"));
+        ResourceKey member = Builders.pod("default", "member").key();
+        createService("default", "members", "None", "\"app\":\"member\"");
+        lose("node-1");
+        cluster.erase(new ResourceKey(Resources.SERVICES, "default", "members"));
+
+        cluster.holdFeed();
+        createService("default", "members", "None", "\"app\":\"member\"");
+        CompletionStage<ReconcileResult> decision = controller.reconcile(member);
+        cluster.releaseFeed();
+        decision.toCompletableFuture().join();
+        assertThat(isReplaced("member")).isFalse();
+    }
+
+    @Test
+    void aWaitingPodIsReplacedWhenItsDeploymentAllowsASurge() {
+        ResourceKey deployment = deploy("writer", WorkloadBuilder::recreate);
+        lose("node-1");
+        assertThat(isReplaced("writer")).isFalse();
+        cluster.edit(deployment, tree -> tree.withObject("/spec/strategy").put("type", "RollingUpdate"));
+        pass(5);
+        assertThat(isReplaced("writer")).isTrue();
     }
 
     @Test

@@ -34,6 +34,8 @@ public enum FindingType {
     INTERRUPTED(false),
     /** A drain deletes the content of an emptyDir. */
     DATA_LOST(false),
+    /** A pod of a lost node gets no early replacement, and is replaced only after its eviction. */
+    REPLACED_LATE(false),
     /** A drain copies a local volume to another node. */
     VOLUME_MOVES(false),
     /** The API or a controller warns. */

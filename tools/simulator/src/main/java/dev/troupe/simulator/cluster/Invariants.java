@@ -188,6 +188,7 @@ final class Invariants implements EventRecorder {
         }
         if (pod.asPod().status().condition(NodeLost.CONDITION).isTrue()) {
             world.reached(RarePath.A_POD_OF_A_LOST_NODE_IS_REPLACED_EARLY);
+            checkEarlyReplacement(pod);
         }
         if (hasSucceeded(pod) && !pod.header().terminating() && before != null && !hasSucceeded(before)) {
             doneIndexes.add(index(pod));
@@ -198,6 +199,19 @@ final class Invariants implements EventRecorder {
         }
         if (pod.header().terminating() && before != null && !before.header().terminating()) {
             checkBudget(row);
+        }
+    }
+
+    /** Each Deployment has the name of its pods' label, and keeps its strategy. */
+    private void checkEarlyReplacement(StoredObject pod) {
+        String app = pod.header().labels().getOrDefault("app", "none");
+        boolean recreates = journal.feed()
+                .find(new ResourceKey(Resources.DEPLOYMENTS, pod.key().namespace(), app))
+                .filter(deployment ->
+                        deployment.view().at("/spec/strategy/type").asText().equals("Recreate"))
+                .isPresent();
+        if (recreates) {
+            world.violated("no pod with Recreate is replaced early", pod.key() + " may still run");
         }
     }
 

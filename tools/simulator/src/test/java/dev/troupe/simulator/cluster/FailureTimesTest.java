@@ -123,6 +123,37 @@ class FailureTimesTest {
         assertThat(worker.running()).hasSize(1);
     }
 
+    private static String recreating(String annotations) {
+        return WORKLOAD.formatted("Deployment", 1, annotations)
+                .replace("\"replicas\"", "\"strategy\":{\"type\":\"Recreate\"},\"replicas\"");
+    }
+
+    @Test
+    void aReplicaWithRecreateIsReplacedOnlyAfterItsEviction() {
+        create(recreating(""));
+        cutOffAWorkerWithAPod();
+
+        pass(320);
+
+        assertThat(creations()).hasSize(1);
+        assertAt(creations().getFirst(), lost().withNanos(0).plusSeconds(300), Duration.ZERO);
+    }
+
+    @Test
+    void aReplicaWithRecreateAndStopAfterIsReplacedWhenItHasStopped() {
+        create(recreating("\"troupe.dev/stop-after\":\"15s\""));
+        WorkerMachine worker = cutOffAWorkerWithAPod();
+
+        pass(15);
+        assertThat(creations()).isEmpty();
+        for (int second = 15; second < 40 && creations().isEmpty(); second++) {
+            pass(1);
+        }
+
+        assertThat(creations()).hasSize(1);
+        assertThat(worker.running()).isEmpty();
+    }
+
     @Test
     void aReplicaStaysIfItsNodeReturnsWithinFiveMinutes() {
         create(WORKLOAD.formatted("Deployment", 1, ""));

@@ -10,13 +10,13 @@ import dev.troupe.api.view.PodStatusView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.NoSurge;
 import dev.troupe.protocol.pod.NodeLost;
 import dev.troupe.protocol.pod.PodMobility;
 import dev.troupe.protocol.pod.PodPhases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +28,15 @@ public final class PodLossPlan {
     /** Kubernetes' default toleration. A pod that tolerates more asks to wait for its node. */
     private static final long USUAL_TOLERATION_SECONDS = 300;
 
-    private static final Set<String> REPLICATING = Set.of("ReplicaSet", "ReplicationController");
-
     private PodLossPlan() {}
 
-    /** Whether a replacement may start while this pod may still run, and could start on another node. */
+    /**
+     * Whether the pod itself allows a replacement while it may still run, and whether that could start on another node. Its owners
+     * and Services have a say too ({@link NoSurge}).
+     */
     public static boolean isReplaceable(StoredObject pod, ChangeFeed feed) {
         List<Toleration> tolerations = pod.asPod().spec().tolerations();
-        return pod.header().owners().stream()
-                        .anyMatch(owner -> owner.controller() && REPLICATING.contains(owner.kind()))
+        return NoSurge.isReplica(pod)
                 && !pod.header().terminating()
                 && !ExclusivePods.is(pod)
                 && tolerating(tolerations, "NoSchedule").findAny().isEmpty()

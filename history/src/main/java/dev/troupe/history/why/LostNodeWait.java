@@ -1,0 +1,84 @@
+package dev.troupe.history.why;
+
+import dev.troupe.api.GoDuration;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
+import dev.troupe.api.StopAfter;
+import dev.troupe.api.view.PodStatusView;
+import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.NoSurge;
+import dev.troupe.protocol.pod.NodeLost;
+import dev.troupe.protocol.pod.PodMobility;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What a pod of a lost node waits for, if it may not run beside its replacement, and how to get a faster failover.
+ *
+ * @param mayList whether the caller may list a resource in the pod's namespace
+ */
+record LostNodeWait(ChangeFeed feed, StoredObject pod, Predicate<String> mayList) {
+    private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
+    private static final String NEXT_TIME = "for a fast failover next time, add the annotation " + StopAfter.ANNOTATION
+            + ": 30s to the pod template after this outage; a node that is cut off then stops the pod itself";
+
+    /** Empty if the pod does not wait for such a reason. */
+    Optional<WhyAnswer> answer() {
+        List<String> lines = isOnLostNode() ? lines() : List.of();
+        String headline = Sentences.name(pod) + " waits for node " + node() + ", which does not answer";
+        return lines.isEmpty() ? Optional.empty() : Optional.of(WhyAnswer.of("waiting", headline, lines));
+    }
+
+    private boolean isOnLostNode() {
+        PodStatusView status = pod.asPod().status();
+        if (node().isEmpty()
+                || status.isReady()
+                || status.isFinished()
+                || status.condition(NodeLost.CONDITION).isTrue()) {
+            return false;
+        }
+        return feed.find(ResourceKey.clusterScoped(Resources.NODES, node())).stream()
+                .flatMap(node -> node.asNode().spec().taints().stream())
+                .anyMatch(taint -> taint.key().equals("node.kubernetes.io/unreachable"));
+    }
+
+    private List<String> lines() {
+        Optional<NoSurge> noSurge = NoSurge.of(pod, feed);
+        boolean isExclusive = ExclusivePods.is(pod);
+        if (noSurge.isEmpty() && !isExclusive) {
+            return List.of();
+        }
+        if (PodMobility.of(pod, feed) == PodMobility.PINNED) {
+            return List.of("a volume, a selector or an affinity ties it to that node");
+        }
+        Optional<Duration> stopAfter = ExclusivePods.certainlyStoppedAfter(pod, feed);
+        if (stopAfter.isPresent()) {
+            return List.of(
+                    "it is replaced when the node has certainly stopped it, " + GoDuration.text(stopAfter.get())
+                            + " after the end of the node's lease and of any restart grace",
+                    fencing());
+        }
+        if (isExclusive) {
+            return List.of(
+                    "it must never run twice, so it waits until the node returns or is fenced", fencing(), NEXT_TIME);
+        }
+        String reason = "it gets no early replacement, because " + noSurge.get().reasonFor(mayList);
+        String until = pod.header().terminating()
+                ? "its deletion, and with it a rollout with Recreate, waits until the node returns or is fenced"
+                : "it waits until the node returns or is fenced, or until its eviction, by default after 300 seconds";
+        return List.of(reason, until, fencing(), NEXT_TIME);
+    }
+
+    private String fencing() {
+        return "to replace it now, turn the machine off and fence it: kubectl taint node " + node() + ' '
+                + OUT_OF_SERVICE;
+    }
+
+    private String node() {
+        return pod.header().nodeName();
+    }
+}
