@@ -56,9 +56,15 @@ public final class KindRegistry {
      * @param secrets for migrations of Secrets
      */
     public static Map<String, Controller> controllers(
-            Kinds kinds, ResourceMetrics metrics, MetricAdapters adapters, StopAfter stopAfter, PodSigner podSigner, SecretEncryption secrets) {
+            Kinds kinds,
+            ResourceMetrics metrics,
+            MetricAdapters adapters,
+            StopAfter stopAfter,
+            PodSigner podSigner,
+            SecretEncryption secrets) {
         return byResource(
-                Code::controller, new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter, podSigner, secrets));
+                Code::controller,
+                new KindParts<>(Controller.class, kinds, metrics, adapters, stopAfter, podSigner, secrets));
     }
 
     /** The resources whose objects have controllers. */

@@ -54,7 +54,8 @@ class KindRegistryTest {
                                 nodes -> CompletableFuture.completedFuture(List.of()),
                                 (_, _) -> CompletableFuture.completedFuture(List.of()),
                                 StopAfter.NEVER,
-                                PodSigner.NONE, SecretEncryption.NONE)
+                                PodSigner.NONE,
+                                SecretEncryption.NONE)
                         .keySet())
                 .isEqualTo(KindRegistry.controlled(kinds))
                 .contains(Resources.DEPLOYMENTS)

@@ -80,7 +80,8 @@ record LossStep(List<String> nodes, CallerRights rights, boolean needsMajority) 
             Optional<NoSurge> noSurge = NoSurge.of(pod, feed);
             if (noSurge.isPresent() && PodLossPlan.isReplaceable(pod, feed)) {
                 String reason = noSurge.get()
-                        .reasonFor(resource -> rights.mayList(resource, pod.key().namespace()));
+                        .reasonFor(
+                                resource -> rights.mayList(resource, pod.key().namespace()));
                 report.addPod(
                         FindingType.REPLACED_LATE,
                         workloads.of(pod),

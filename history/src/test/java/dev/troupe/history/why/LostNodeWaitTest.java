@@ -50,7 +50,8 @@ final class LostNodeWaitTest {
     private void pod(String metadata) {
         String fields = "spec: {nodeName: a, containers: [{name: c, image: app}]},"
                 + " status: {phase: Running, conditions: [{type: Ready, status: 'False'}]}";
-        shop.write("alice", null, shop.object("v1", "Pod", "web-a", ownedBy("ReplicaSet", "web-one") + metadata, fields));
+        shop.write(
+                "alice", null, shop.object("v1", "Pod", "web-a", ownedBy("ReplicaSet", "web-one") + metadata, fields));
     }
 
     private List<String> waits(String object, String... headers) throws Exception {
@@ -93,7 +94,9 @@ final class LostNodeWaitTest {
     @Test
     void aRolloutWaitsForTheDeletedPod() throws Exception {
         pod(", deletionTimestamp: '1970-01-01T00:00:30Z'");
-        assertThat(waits("deploy/web")).anyMatch(line -> line.startsWith("its deletion")).contains(FENCE);
+        assertThat(waits("deploy/web"))
+                .anyMatch(line -> line.startsWith("its deletion"))
+                .contains(FENCE);
     }
 
     @Test
@@ -102,16 +105,20 @@ final class LostNodeWaitTest {
         assertThat(waits("pod/web-a"))
                 .startsWith("it must never run twice, so it waits until the node returns or is fenced", FENCE);
         pod(", annotations: {troupe.dev/exclusive: 'true'}");
-        assertThat(waits("pod/web-a").getFirst()).startsWith("it is replaced when the node has certainly stopped it, 0s");
+        assertThat(waits("pod/web-a").getFirst())
+                .startsWith("it is replaced when the node has certainly stopped it, 0s");
     }
 
     @Test
     void aReaderOfPodsLearnsNothingAboutTheDeployment() throws Exception {
         String head = "{apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: pods}, kind: ";
-        server.cluster.create(WrittenHistory.yaml(head + "ClusterRole, rules: [{nonResourceURLs: ['/troupe/*'], verbs: [get]},"
-                + " {apiGroups: [''], resources: [pods], verbs: [get]}]}"));
-        server.cluster.create(WrittenHistory.yaml(head
-                + "ClusterRoleBinding, roleRef: {kind: ClusterRole, name: pods}, subjects: [{kind: User, name: bob}]}"));
+        server.cluster.create(
+                WrittenHistory.yaml(head + "ClusterRole, rules: [{nonResourceURLs: ['/troupe/*'], verbs: [get]},"
+                        + " {apiGroups: [''], resources: [pods], verbs: [get]}]}"));
+        server.cluster.create(
+                WrittenHistory.yaml(
+                        head
+                                + "ClusterRoleBinding, roleRef: {kind: ClusterRole, name: pods}, subjects: [{kind: User, name: bob}]}"));
         assertThat(waits("pod/web-a", "Impersonate-User", "bob"))
                 .startsWith("it gets no early replacement, because it may not run beside its replacement");
     }

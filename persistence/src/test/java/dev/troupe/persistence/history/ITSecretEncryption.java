@@ -151,7 +151,8 @@ class ITSecretEncryption {
         try (TestNode node = new TestNode(with(database, "ca.key"))) {
             node.put(secret("a"), "hunter2");
             List<String> before = column(database, KEYS);
-            RowCipher.open(node.persistence().database(), KeyEncryptionKey.read(files.resolve("ca.key")), false).rotate();
+            RowCipher.open(node.persistence().database(), KeyEncryptionKey.read(files.resolve("ca.key")), false)
+                    .rotate();
             assertThat(column(database, KEYS)).isEqualTo(before);
 
             SecretEncryption encryption = node.persistence().secretEncryption();

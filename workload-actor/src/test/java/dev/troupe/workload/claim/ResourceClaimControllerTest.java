@@ -205,9 +205,11 @@ final class ResourceClaimControllerTest {
         StoredObject running = boundAfterFence("running", "Running");
         StoredObject exclusive = boundAfterFence("exclusive", "Pending");
         cluster.edit(
-                exclusive.key(), tree -> tree.withObject("/metadata/annotations").put(StopAfter.ANNOTATION, "never"));
+                exclusive.key(),
+                tree -> tree.withObject("/metadata/annotations").put(StopAfter.ANNOTATION, "never"));
         for (StoredObject pod : List.of(running, exclusive)) {
-            cluster.edit(pod.key(), tree -> tree.withArray("/metadata/finalizers").add("example.com/keep"));
+            cluster.edit(
+                    pod.key(), tree -> tree.withArray("/metadata/finalizers").add("example.com/keep"));
             deallocate(pod.key().name());
         }
         start();

@@ -310,7 +310,8 @@ final class StorageMigrationTest {
         ResourceKey key = migration("m", "", "secrets");
         run(key);
         awaitCondition(key, "Failed");
-        assertThat(message(key, "Failed")).contains("older key", "create the migration again", "node-3 does not answer");
+        assertThat(message(key, "Failed"))
+                .contains("older key", "create the migration again", "node-3 does not answer");
         assertThat(message(key, "Succeeded")).isEmpty();
     }
 

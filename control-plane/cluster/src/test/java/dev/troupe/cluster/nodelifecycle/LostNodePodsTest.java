@@ -28,10 +28,14 @@ import org.junit.jupiter.api.Test;
 class LostNodePodsTest extends LifecycleHarness {
     private static final String UNREACHABLE = "node.kubernetes.io/unreachable";
 
-    private final ObjectNode bareSet = cluster.put(Builders.replicaSet("default", "bare")).tree();
+    private final ObjectNode bareSet =
+            cluster.put(Builders.replicaSet("default", "bare")).tree();
 
     private PodBuilder replica(String name, String node) {
-        return Builders.pod("default", name).onNode(node).controlledBy(bareSet).ready(ManualClock.START.minusSeconds(60));
+        return Builders.pod("default", name)
+                .onNode(node)
+                .controlledBy(bareSet)
+                .ready(ManualClock.START.minusSeconds(60));
     }
 
     private ObjectNode pod(String name) {

@@ -66,7 +66,8 @@ public record CopyParts(
                         ranges.clusterIps(() -> context.get().feed()),
                         ranges.dns(config, () -> context.get().feed()),
                         roles),
-                copied -> KindRegistry.controllers(copied, none, noAdapters, stopAfter, PodSigner.NONE, SecretEncryption.NONE),
+                copied -> KindRegistry.controllers(
+                        copied, none, noAdapters, stopAfter, PodSigner.NONE, SecretEncryption.NONE),
                 clock);
     }
 }

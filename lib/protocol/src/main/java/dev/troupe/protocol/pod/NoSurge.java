@@ -79,7 +79,8 @@ public record NoSurge(String resource, String reason) {
         return feed.list(headless).objects().stream()
                 .findFirst()
                 .flatMap(service -> because(
-                        Resources.SERVICES, "the headless Service " + service.key().name() + " selects it"));
+                        Resources.SERVICES,
+                        "the headless Service " + service.key().name() + " selects it"));
     }
 
     private static boolean isHeadlessFor(StoredObject service, StoredObject pod) {
