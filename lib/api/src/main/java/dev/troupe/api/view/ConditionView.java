@@ -42,10 +42,6 @@ public final class ConditionView {
         return Json.text(tree, "message");
     }
 
-    public boolean hasProbeTime() {
-        return tree.hasNonNull("lastProbeTime");
-    }
-
     public @Nullable Instant lastTransitionTime() {
         return ViewFields.time(tree.path("lastTransitionTime"));
     }

@@ -119,4 +119,9 @@ public final class PodStatusView {
     public ResourceListView allocatedResources() {
         return new ResourceListView(tree.path("allocatedResources"));
     }
+
+    /** Whether the condition of this type exists and has a {@code lastProbeTime}. */
+    public boolean hasProbeTime(String type) {
+        return Conditions.in(tree.path("conditions"), type).hasNonNull("lastProbeTime");
+    }
 }

@@ -40,6 +40,6 @@ public final class PodResourceClaims {
      * PodScheduled a probe time, and the binding keeps it.
      */
     public static boolean wasFenced(PodView pod) {
-        return pod.status().condition("PodScheduled").hasProbeTime();
+        return pod.status().hasProbeTime("PodScheduled");
     }
 }
