@@ -109,6 +109,31 @@ class ITVolumeImport {
     }
 
     @Test
+    void aVolumeWithoutSnapshotsIsReplacedOnlyOnRequest() throws IOException {
+        workspace.kubectl().run("delete", "pvc", "data");
+        workspace.apply("""
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %1$s}
+                spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, hostPath: {path: "%2$s"}}
+                ---
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}, storageClassName: "", volumeName: %1$s}
+                """.formatted(workspace.namespace(), folder.resolve("volume")));
+        try {
+            shell("mkdir volume; cp old volume");
+            assertThat(refusal("new.tar", "--replace")).contains("only of local volumes", "--no-snapshot");
+            assertThat(shell("ls -A volume")).isEqualTo("old\n");
+            assertThat(volume("import", "-f", "new.tar", "--replace", "--no-snapshot").exitCode()).isZero();
+            assertThat(shell("ls -A volume")).isEqualTo("new\n");
+        } finally {
+            workspace.kubectl().run("delete", "pv", workspace.namespace(), "--wait=false");
+        }
+    }
+
+    @Test
     void noPodStartsOnWhatACrashedImportHasLeft() {
         crashWithin("mkdir new old; echo old > old/old; touch emptied ../half");
         workspace.apply(READER);

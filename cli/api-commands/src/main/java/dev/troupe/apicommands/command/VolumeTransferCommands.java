@@ -60,7 +60,7 @@ abstract class VolumeTransferCommands implements Callable<Integer> {
         @Option(
                 names = "--replace",
                 description =
-                        "Deletes the files that the volume has, once the whole archive has arrived. A snapshot keeps those of a local volume.")
+                        "Deletes the files that the volume has, once the whole archive has arrived. A snapshot keeps them, so other volumes than local ones need --no-snapshot.")
         private boolean replace;
 
         @Option(names = "--no-snapshot", description = "Replaces the files without a snapshot, so it cannot be undone.")

@@ -145,8 +145,9 @@ public final class ArchiveImport {
             return Optional.empty();
         }
         if (!ImportSnapshot.isPossible(claim.read())) {
-            claim.say("Warning: this import cannot be undone, because Troupe takes snapshots only of local volumes.");
-            return Optional.empty();
+            throw new IllegalStateException(NOTHING_IMPORTED
+                    + "files of the volume would be deleted permanently, because Troupe takes snapshots only of local volumes."
+                    + " Export them if you may need them, and add --no-snapshot");
         }
         return Optional.of(ImportSnapshot.take(claim));
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Follows the headers of a stream, to see that it is exactly one whole tar archive with files. tar itself takes any zeros for the end, and
- * ignores what follows them.
+ * ignores what follows them. Directories do not count as files, because the archive of an unmounted mount point has one too.
  */
 final class TarCheck {
     private static final int BLOCK_BYTES = 512;
@@ -26,9 +26,6 @@ final class TarCheck {
     private static final int TYPE_AT = 156;
     private static final int MORE_HOLES_AT = 482;
     private static final int STILL_MORE_HOLES_AT = 504;
-
-    /** The names that an archive of an empty file system has. */
-    private static final Pattern NO_CONTENT = Pattern.compile("(\\.?/)*(\\.|lost\\+found/?)?");
 
     private static final Pattern OCTAL = Pattern.compile("[0-7]+");
 
@@ -84,10 +81,8 @@ final class TarCheck {
             case 'x' -> readPaxHeader(size);
             case 'g', 'K', 'L', 'V' -> dataLeft = padded(size); // global attributes, long names, and a label
             default -> {
-                boolean isDirectory = type == '5' || type == 'D';
                 boolean hasData = type < '1' || type > '6'; // links, devices, directories and pipes have none
-                hasFiles |= !isDirectory
-                        || !NO_CONTENT.matcher(text(header, 0, NAME_BYTES)).matches();
+                hasFiles |= !isDirectory(header, size);
                 dataLeft = hasData ? padded(paxSize.orElse(size)) : 0;
                 paxSize = OptionalLong.empty();
                 boolean hasMoreHoles = type == 'S' && header[MORE_HOLES_AT] != 0;
@@ -96,6 +91,15 @@ final class TarCheck {
                 }
             }
         }
+    }
+
+    /** The oldest format has no type for directories, and ends their names with a slash. */
+    private static boolean isDirectory(byte[] header, long size) {
+        char type = (char) header[TYPE_AT];
+        if (type == '\0' || type == '0') {
+            return size == 0 && text(header, 0, NAME_BYTES).endsWith("/");
+        }
+        return type == '5' || type == 'D';
     }
 
     /** Its records have the form {@code LENGTH KEY=VALUE\n}. One of them may give the size of the next file. */
@@ -130,7 +134,7 @@ final class TarCheck {
                                     + ". It is damaged, or several archives were joined");
         }
         if (!hasFiles) {
-            throw new IOException("the archive has no files");
+            throw new IOException("the archive has no files, only directories or nothing at all");
         }
         if (rest.length < BLOCK_BYTES) {
             throw cutOff();

@@ -47,7 +47,7 @@ class ArchiveInputTest {
                 "tar -c --format=ustar -b 1 in",
                 "tar -c -b 2048 in",
                 "tar -c --label=backup --listed-incremental=state in",
-                "tar -c --no-recursion in",
+                "tar -c --no-recursion in in/link",
                 "touch in/$(printf %0200d 1); tar -c in",
                 "touch in/$(printf %0200d 1); tar -c --format=pax --pax-option=comment=global in",
                 "holes; tar -c --sparse in",
@@ -69,6 +69,10 @@ class ArchiveInputTest {
             tar -cz -T /dev/null                                 => the archive has no files
             tar -C in --no-recursion --format=pax -c .           => the archive has no files
             tar -C empty --label=backup -c .                     => the archive has no files
+            tar -c --no-recursion in                             => the archive has no files
+            mkdir -p shop/a/b; tar -c --format=v7 shop           => the archive has no files
+            mkdir -p shop/$(printf %0200d 1); tar -c shop        => the archive has no files
+            mkdir -p shop/a; tar -c -g state shop                => the archive has no files
             head -c 1024 /dev/zero; cat large                    => like a disk image
             head -c 5M /dev/zero                                 => like a disk image
             head -c 510 large; printf '\\x55\\xaa'               => is a disk image
