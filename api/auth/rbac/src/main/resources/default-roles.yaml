@@ -493,6 +493,10 @@ roles:
       - get,patch,update admissionregistration.k8s.io validatingadmissionpolicies/status
       - create,patch,update core,events.k8s.io events
     accounts: [kube-system/validatingadmissionpolicy-status-controller]
+  system:controller:keep-times-recorder:
+    rules:
+      - patch core namespaces kube-system
+    accounts: [kube-system/keep-times-recorder]
   system:controller:root-ca-cert-publisher:
     rules:
       - create,update core configmaps

@@ -46,7 +46,7 @@ import dev.troupe.nodeprocess.settings.NodeConfig;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.network.EndpointDrain;
 import dev.troupe.protocol.network.NetworkChange;
 import dev.troupe.protocol.node.ImageStore;
@@ -148,11 +148,7 @@ final class NodeRuntime {
 
     /** As {@link #start}. The Node also tells the other control nodes how long this one keeps deleted content. */
     static NodeRuntime startOnControlNode(NodeConfig node, Config config, ClusterNetworkSource ranges) {
-        Config times = ConfigValueFactory.fromMap(Map.of(
-                        KeepTimes.SECRETS_ANNOTATION,
-                                config.getDuration(KeepTimes.SECRETS).toSeconds(),
-                        KeepTimes.VOLUMES_ANNOTATION,
-                                config.getDuration(KeepTimes.VOLUMES).toSeconds()))
+        Config times = ConfigValueFactory.fromMap(KeepSettings.from(config).annotations())
                 .atPath("troupe.node.annotations");
         String hasArchive = Boolean.toString(BackupSettings.from(config).place().isPresent());
         return start(

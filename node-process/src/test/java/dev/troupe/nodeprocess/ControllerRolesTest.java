@@ -64,6 +64,7 @@ class ControllerRolesTest {
             Map.entry("Rebalancer", List.of("system:controller:rebalancer")),
             Map.entry("GarbageCollector", List.of("system:controller:generic-garbage-collector")),
             Map.entry("PersistentVolumeBinder", List.of("system:controller:persistent-volume-binder")),
+            Map.entry("KeepTimesRecorder", List.of("system:controller:keep-times-recorder")),
             Map.entry("VolumeAttachmentController", List.of("system:controller:attachdetach-controller")),
             Map.entry("VolumeBackupController", List.of("system:controller:volume-backup-controller")),
             Map.entry("SnapshotApiController", List.of("system:controller:snapshot-api-controller")),

@@ -9,7 +9,7 @@ import dev.troupe.persistence.feed.FeedSettings;
 import dev.troupe.persistence.history.HistorySettings;
 import dev.troupe.persistence.history.KeptSecrets;
 import dev.troupe.persistence.replication.ReplicationSettings;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import java.time.Duration;
 
 /**
@@ -39,7 +39,7 @@ public record PersistenceSettings(
         EmbeddedSettings embedded,
         FeedSettings feed,
         HistorySettings history,
-        KeepTimes keep) {
+        KeepSettings keep) {
     private static final String EMBEDDED = "embedded";
 
     public PersistenceSettings {
@@ -67,7 +67,7 @@ public record PersistenceSettings(
                 EmbeddedSettings.from(config.getConfig("embedded")),
                 FeedSettings.from(config.getConfig("feed")),
                 history,
-                KeptSecrets.times(root, history.retention()));
+                KeptSecrets.settings(root, history.retention()));
     }
 
     /** Without the password, for logs. */

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.troupe.persistence.database.EmbeddedSettings;
 import dev.troupe.persistence.feed.FeedSettings;
 import dev.troupe.persistence.history.HistorySettings;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class PersistenceSettingsTest {
                                 Duration.ofSeconds(60)),
                         new FeedSettings(20_000, 32L << 20, Duration.ofMillis(50), 128 << 10),
                         new HistorySettings(Duration.ofDays(7), Duration.ofHours(1), 500, 0, 0),
-                        KeepTimes.NONE));
+                        KeepSettings.UNSET));
     }
 
     @Test

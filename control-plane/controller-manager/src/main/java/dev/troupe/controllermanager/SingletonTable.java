@@ -1,5 +1,6 @@
 package dev.troupe.controllermanager;
 
+import dev.troupe.storage.binder.KeepTimesRecorder;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.CLUSTER_ONLY;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.PLANS;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.SIMULATOR;
@@ -26,7 +27,7 @@ import dev.troupe.pki.Pki;
 import dev.troupe.placement.Relocation;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.history.ClusterHistory;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.time.BackOff;
@@ -242,15 +243,19 @@ public final class SingletonTable {
                 config.getInt("troupe.api.port"), node == null ? null : node.activeNode(), context);
     }
 
+    /** The recorder is a child, because older control nodes would not host a singleton of its own. */
     private Behavior<?> binder(Controller.Context context) {
         if (node == null) {
             return PersistentVolumeBinder.create(context);
         }
-        boolean isDefault = config.getValue(KeepTimes.VOLUMES).origin().resource() != null;
-        return PersistentVolumeBinder.create(
-                context,
-                isDefault ? null : config.getDuration(KeepTimes.VOLUMES),
-                config.getString("troupe.machine.name"));
+        KeepSettings keep = KeepSettings.from(config);
+        String name = config.getString("troupe.machine.name");
+        Behavior<?> recorder = Behaviors.supervise(KeepTimesRecorder.create(context, keep, name))
+                .onFailure(BackOff.USUAL.restart());
+        return Behaviors.<ReconcileLoop.Message>setup(actor -> {
+            actor.spawn(recorder, "keep-times");
+            return PersistentVolumeBinder.create(context, keep.volumes(), name);
+        });
     }
 
     private Behavior<?> volumeBackups(Controller.Context context) {

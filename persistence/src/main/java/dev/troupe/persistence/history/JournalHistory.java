@@ -21,7 +21,7 @@ import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.JournalRows;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
@@ -86,7 +86,7 @@ public final class JournalHistory implements ClusterHistory {
             RowCipher cipher,
             JournalFeed feed,
             HistorySettings settings,
-            KeepTimes keep,
+            KeepSettings keep,
             JournalWriter writer,
             DatabaseDisk disk) {
         this.stories = stories;
@@ -95,7 +95,7 @@ public final class JournalHistory implements ClusterHistory {
         this.cipher = cipher;
         this.feed = feed;
         this.settings = settings;
-        this.secretTimes = new SecretTimes(this, () -> keep.orLonger(feed, disk.node()), settings.retention());
+        this.secretTimes = new SecretTimes(this, () -> keep.inForce(feed, disk.node()), settings.retention());
         this.kept = new KeptSecrets(database, reader, secretTimes);
         this.compactor = new Compactor(database, reader, disk, settings.batchRows(), writer::waiting);
         this.room = new JournalRoom(new JournalRoom.Parts(database, reader, writer, this, disk), settings.maxBytes());

@@ -1,5 +1,6 @@
 package dev.troupe.persistence.history;
 
+import dev.troupe.protocol.history.KeepSettings;
 import com.typesafe.config.Config;
 import dev.troupe.api.ApiException;
 import dev.troupe.persistence.database.Database;
@@ -56,9 +57,9 @@ public final class KeptSecrets implements KeptContent {
      *
      * @param retention that of the history
      */
-    public static KeepTimes times(Config root, Duration retention) {
-        KeepTimes times = new KeepTimes(root.getDuration(KeepTimes.SECRETS), root.getDuration(KeepTimes.VOLUMES));
-        if (times.secrets().compareTo(retention) > 0) {
+    public static KeepSettings settings(Config root, Duration retention) {
+        KeepSettings times = KeepSettings.from(root);
+        if (times.secrets() != null && times.secrets().compareTo(retention) > 0) {
             throw new IllegalArgumentException(KeepTimes.SECRETS + " ("
                     + times.secrets().toSeconds()
                     + " s) must not be longer than troupe.persistence.history.retention (" + retention.toSeconds()

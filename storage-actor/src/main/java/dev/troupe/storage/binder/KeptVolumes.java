@@ -44,18 +44,18 @@ final class KeptVolumes {
     /** Null if this control node lacks the setting, as one that has just joined does. */
     private final @Nullable Duration keep;
 
-    /** The longest time of the other control nodes. */
-    private final Supplier<Duration> others;
+    /** The longest time of all control nodes, or the one that the cluster has stored. */
+    private final Supplier<Duration> clusterTime;
 
     /** The volumes that have ended with their pods. If a restart loses one, it is only kept without need. */
     private final Set<String> ephemeral = new HashSet<>();
 
-    KeptVolumes(Controller.Context context, BindingWriter writer, @Nullable Duration keep, Supplier<Duration> others) {
+    KeptVolumes(Controller.Context context, BindingWriter writer, @Nullable Duration keep, Supplier<Duration> clusterTime) {
         this.feed = context.feed();
         this.clock = context.clock();
         this.writer = writer;
         this.keep = keep;
-        this.others = others;
+        this.clusterTime = clusterTime;
     }
 
     void claimDeleted(Claim claim, @Nullable Volume volume) {
@@ -87,7 +87,7 @@ final class KeptVolumes {
         }
         ephemeral.remove(volume.name());
         ObjectNode changes = withoutTime(volume);
-        String namespace = (keep == null || keep.isZero()) && others.get().isZero() ? "" : namespaceUid(claim);
+        String namespace = (keep == null || keep.isZero()) && clusterTime.get().isZero() ? "" : namespaceUid(claim);
         if (!namespace.isEmpty() && !namespace.equals(annotation(volume, KeptVolume.NAMESPACE_UID))) {
             changes.put(KeptVolume.NAMESPACE_UID, namespace);
         }
@@ -119,7 +119,7 @@ final class KeptVolumes {
 
     /** For a released volume with the policy {@code Delete}. */
     CompletionStage<ReconcileResult> keepOrDelete(Volume volume) {
-        Duration time = Collections.max(List.of(keep == null ? recordedTime(volume) : keep, others.get()));
+        Duration time = Collections.max(List.of(keep == null ? recordedTime(volume) : keep, clusterTime.get()));
         return switch (state(volume, time, clock.instant())) {
             case State.Undated(Instant since) -> writeTime(volume, since, time);
             case State.Kept(Duration rest) ->

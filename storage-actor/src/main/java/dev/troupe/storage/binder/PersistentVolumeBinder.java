@@ -12,7 +12,7 @@ import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.history.KeepTimes;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.KeptVolume;
 import dev.troupe.protocol.volume.LocalVolumes;
@@ -61,11 +61,11 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     /** The claims that wait for the content of a snapshot or of another claim. */
     private final Set<ResourceKey> unfilled = new HashSet<>();
 
-    private PersistentVolumeBinder(Controller.Context context, @Nullable Duration keep, Supplier<Duration> others) {
+    private PersistentVolumeBinder(Controller.Context context, @Nullable Duration keep, Supplier<Duration> clusterTime) {
         this.writer = new BindingWriter(context);
         this.helpers = new HelperPods(context.clock(), writer);
         this.provisioner = new VolumeProvisioner(writer, helpers, nodes, new FeedObjects(context.feed(), _ -> {}));
-        this.kept = new KeptVolumes(context, writer, keep, others);
+        this.kept = new KeptVolumes(context, writer, keep, clusterTime);
         this.reclaimer = new VolumeReclaimer(writer, helpers, kept);
     }
 
@@ -75,14 +75,14 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     }
 
     /**
-     * @param keep how long local volumes stay after the deletion of their claims; null if it is not set
+     * @param keep how long local volumes stay after the deletion of their claims; null for the cluster's stored time
      * @param node this one; a longer time of another control node counts
      */
     public static Behavior<ReconcileLoop.Message> create(
             Controller.Context context, @Nullable Duration keep, String node) {
-        Supplier<Duration> others =
-                () -> KeepTimes.NONE.orLonger(context.feed(), node).volumes();
-        return ReconcileLoop.create(context, new PersistentVolumeBinder(context, keep, others));
+        Supplier<Duration> clusterTime =
+                () -> new KeepSettings(null, keep).toStore(context.feed(), node).volumes();
+        return ReconcileLoop.create(context, new PersistentVolumeBinder(context, keep, clusterTime));
     }
 
     @Override

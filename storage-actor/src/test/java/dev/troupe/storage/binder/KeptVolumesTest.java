@@ -1,5 +1,6 @@
 package dev.troupe.storage.binder;
 
+import dev.troupe.protocol.history.KeepSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -191,6 +192,36 @@ class KeptVolumesTest {
 
         assertThat(deleteTheClaim().until()).isEqualTo(ManualClock.START.plusSeconds(7200));
         assertThat(awaitBound(claimAgain("shop"))).isEqualTo(volume);
+    }
+
+    @Test
+    void aStartWithoutTheSettingKeepsTheTimeOfItsNode() {
+        cluster.create(Builders.node("c1")
+                .label(NodeKeys.CONTROL_LABEL, "")
+                .with(node -> node.withObject("/metadata/annotations").put(KeepTimes.VOLUMES_ANNOTATION, "7200")));
+        testKit.stop(binder);
+        binder = testKit.spawn(PersistentVolumeBinder.create(context, null, "c1"));
+        assertThat(deleteTheClaim().until()).isEqualTo(ManualClock.START.plusSeconds(7200));
+    }
+
+    @Test
+    void theStoredTimesOutliveTheirNodeUntilASettingLowersThem() {
+        namespace("kube-system");
+        KeepTimes times = new KeepTimes(Duration.ofHours(1), DAY);
+        var recorder = testKit.spawn(KeepTimesRecorder.create(context, new KeepSettings(times.secrets(), DAY), "c1"));
+        await().until(() -> KeepSettings.stored(cluster).equals(times));
+        testKit.stop(recorder);
+        testKit.stop(binder);
+
+        binder = testKit.spawn(PersistentVolumeBinder.create(context, null, "c2"));
+        assertThat(deleteTheClaim().until()).isEqualTo(ManualClock.START.plus(DAY));
+        assertThat(KeepSettings.UNSET.toStore(cluster, "c2")).isEqualTo(times);
+
+        KeepSettings lower = new KeepSettings(null, Duration.ZERO);
+        assertThat(lower.inForce(cluster, "c2")).isEqualTo(times);
+        testKit.spawn(KeepTimesRecorder.create(context, lower, "c2"));
+        await().untilAsserted(() -> assertThat(KeepSettings.UNSET.inForce(cluster, "c3"))
+                .isEqualTo(new KeepTimes(times.secrets(), Duration.ZERO)));
     }
 
     @Test

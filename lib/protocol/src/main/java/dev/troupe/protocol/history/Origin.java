@@ -58,6 +58,7 @@ public enum Origin {
             "ingress-certificate-controller",
             "ingress-status-controller",
             "job-controller",
+            "keep-times-recorder",
             "kube-apiserver-serving-clustertrustbundle-publisher",
             "legacy-service-account-token-cleaner",
             "namespace-controller",
