@@ -22,11 +22,17 @@ public final class Cluster {
     private final ClusterUse use;
     private final String namespace;
     private final Duration timeout;
+    private final boolean mayOverwrite;
 
     Cluster(ClusterUse use, String namespace, Duration timeout) {
+        this(use, namespace, timeout, false);
+    }
+
+    private Cluster(ClusterUse use, String namespace, Duration timeout, boolean mayOverwrite) {
         this.use = use;
         this.namespace = namespace;
         this.timeout = timeout;
+        this.mayOverwrite = mayOverwrite;
     }
 
     /**
@@ -63,7 +69,7 @@ public final class Cluster {
      * @return a copy of this object with that limit
      */
     public Cluster within(Duration limit) {
-        return new Cluster(use, namespace, limit);
+        return new Cluster(use, namespace, limit, mayOverwrite);
     }
 
     /**
@@ -73,12 +79,23 @@ public final class Cluster {
      * @return a copy of this object for that namespace
      */
     public Cluster inNamespace(String other) {
-        return new Cluster(use, other, timeout);
+        return new Cluster(use, other, timeout, mayOverwrite);
+    }
+
+    /**
+     * Lets {@link #apply(String)}, {@link #delete} and {@link #script} change objects that the tests have not created, which they refuse
+     * otherwise. After the test, the changed fields get their old values, and deleted objects are created again.
+     *
+     * @return a copy of this object with that permission
+     */
+    public Cluster overwriting() {
+        return new Cluster(use, namespace, timeout, true);
     }
 
     /**
      * Creates or changes objects with server-side apply, and waits until the kinds that they define are served. What this creates outside
      * of the test's namespace is deleted after the test too, except for CustomResourceDefinitions, which stay until the run ends.
+     * A change of an object that the tests have not created needs {@link #overwriting}.
      *
      * @param manifest YAML or JSON, with one or several documents
      */
@@ -96,7 +113,7 @@ public final class Cluster {
     }
 
     /**
-     * Deletes an object, and does not wait until it is gone.
+     * Deletes an object, and does not wait until it is gone. One that the tests have not created needs {@link #overwriting}.
      *
      * @param object the object, as {@code KIND/NAME}
      */
@@ -265,7 +282,7 @@ public final class Cluster {
     }
 
     private HostRequest request(String action) {
-        return use.request(action).with("namespace", namespace).with("millis", timeout.toMillis());
+        return use.request(action).with("namespace", namespace).with("millis", timeout.toMillis()).with("overwrite", mayOverwrite);
     }
 
     HostRequest exclusiveRequest(String action) {

@@ -36,8 +36,9 @@ record ClusterApi(ClusterLogin login) {
                 .toList();
     }
 
-    void merge(String path, JsonNode patch) throws IOException {
-        checked(client().patch(path).body(RestRequest.MERGE_PATCH, patch).send(), path);
+    /** Returns the object as it is afterwards. */
+    JsonNode merge(String path, JsonNode patch) throws IOException {
+        return checked(client().patch(path).body(RestRequest.MERGE_PATCH, patch).send(), path).body();
     }
 
     void removeFinalizers(String path) throws IOException {

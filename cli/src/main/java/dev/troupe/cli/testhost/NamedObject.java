@@ -42,18 +42,12 @@ final class NamedObject {
         this.kind = served.group().contains(".") ? "" : served.kind();
     }
 
-    private JsonNode get() throws IOException {
-        return api.find(path).orElseThrow(this::absence);
+    String path() {
+        return path;
     }
 
-    private IllegalArgumentException absence() {
-        return new IllegalArgumentException(text + " does not exist");
-    }
-
-    void delete() throws IOException {
-        if (!api.delete(path)) {
-            throw absence();
-        }
+    JsonNode get() throws IOException {
+        return api.find(path).orElseThrow(() -> new IllegalArgumentException(text + " does not exist"));
     }
 
     String field(String jsonPath) throws IOException {

@@ -37,6 +37,7 @@ final class TestActions {
 
     private final RunDirectory run;
     private final HostedCluster cluster;
+    private final ForeignChanges foreign;
     private final TestManifests applied;
     private final EndedSpaces ended;
     private final TestImages images;
@@ -47,7 +48,8 @@ final class TestActions {
     TestActions(RunDirectory run, HostedCluster cluster) {
         this.run = run;
         this.cluster = cluster;
-        this.applied = new TestManifests(cluster.api());
+        this.foreign = new ForeignChanges(cluster.api());
+        this.applied = new TestManifests(cluster, foreign);
         this.ended = new EndedSpaces(cluster, applied);
         this.images = new TestImages(run, cluster);
     }
@@ -77,13 +79,13 @@ final class TestActions {
     private void performWithoutResult(TestRequest request) throws IOException, InterruptedException {
         switch (request.text("action")) {
             case "end" -> end(request.text("name"));
-            case "apply" -> applied.apply(space(request), namespace(request), manifests(request), request.timeout());
-            case "delete" -> object(request).delete();
+            case "apply" -> applied.apply(writer(request), namespace(request), manifests(request), request.timeout());
+            case "delete" -> applied.delete(writer(request), object(request));
             case "await-ready" -> object(request).awaitReady(request.timeout());
             case "await-gone" -> object(request).awaitGone(request.timeout());
             case "await-field" ->
                 object(request).awaitField(request.text("path"), request.text("value"), request.timeout());
-            case "script" -> script(namespace(request), request.text("name"), request.text("text"));
+            case "script" -> script(request);
             case "build-image" -> images.build(image(request));
             case "load-images" -> images.load(Path.of(request.text("file")));
             case "fault" -> turn(request).breakNode(fault(request), request.text("node"), request.timeout());
@@ -103,12 +105,17 @@ final class TestActions {
 
     private String createSpace(TestRequest request) throws IOException, InterruptedException {
         TestSpace space = new TestSpace(run, cluster, applied, request.pid(), request.text("name"));
+        applied.add(space);
         holdings.put(space.name(), space);
         return space.name();
     }
 
     private TestSpace space(TestRequest request) {
         return holding(request.text("space"), TestSpace.class);
+    }
+
+    private TestWriter writer(TestRequest request) {
+        return new TestWriter(space(request), request.flag("overwrite"));
     }
 
     private TestTurn turn(TestRequest request) {
@@ -160,15 +167,16 @@ final class TestActions {
                 request.text("name"), Path.of(request.text("java-home")), classPath, request.text("main-class"));
     }
 
-    private void script(String namespace, String name, String script) throws IOException {
+    private void script(TestRequest request) throws InterruptedException {
         if (!cluster.isSimulated()) {
             throw new IllegalStateException("only simulated pods follow a script, but this cluster runs containers");
         }
+        String script = request.text("text");
         ObjectNode patch = Json.object();
         patch.putObject("metadata")
                 .putObject("annotations")
-                .put(PodScript.RULE_PREFIX + name, script.isEmpty() ? null : script);
-        cluster.api().merge(ClusterApi.NAMESPACES + '/' + namespace, patch);
+                .put(PodScript.RULE_PREFIX + request.text("name"), script.isEmpty() ? null : script);
+        applied.merge(writer(request), ClusterApi.NAMESPACES + '/' + namespace(request), patch, TestWait.USUAL);
     }
 
     private String workers() throws IOException {
@@ -254,6 +262,7 @@ final class TestActions {
         } catch (UnmetExpectation e) {
             left.add(Failures.text(e));
         }
+        foreign.unrestored().forEach(path -> left.add("cannot restore " + path + ", which a test has changed"));
         try {
             applied.deleteUnusedDefinitions();
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,10 @@
 package dev.troupe.cli.testhost;
 
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.nio.charset.StandardCharsets;
+import java.net.URLEncoder;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.ManifestDocument;
@@ -20,7 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Applies the manifests of tests, and deletes what they have created outside of their namespaces. Thread-safe. */
+/**
+ * Does the writes of tests, and deletes what they have created outside of their namespaces. It leaves the objects of others to
+ * {@link ForeignChanges}. Thread-safe.
+ */
 final class TestManifests {
     private static final String APPLY = "?fieldManager=troupe-test&force=true&fieldValidation=Strict";
 
@@ -31,6 +39,11 @@ final class TestManifests {
     private static final String RUN = "";
 
     private final ClusterApi api;
+    private final boolean isOwnCluster;
+    private final ForeignChanges foreign;
+
+    /** The namespaces of the run's tests and classes. */
+    private final Set<String> spaces = ConcurrentHashMap.newKeySet();
 
     /** By their paths, until they are seen to be gone. */
     private final Map<String, Created> created = new LinkedHashMap<>();
@@ -41,13 +54,20 @@ final class TestManifests {
     /** @param users the namespaces of the tests that have applied it. It is deleted after the last one */
     private record Created(ServedKinds.Served kind, String uid, Set<String> users) {}
 
-    TestManifests(ClusterApi api) {
-        this.api = api;
+    TestManifests(HostedCluster cluster, ForeignChanges foreign) {
+        this.api = cluster.api();
+        this.isOwnCluster = cluster.isOwn();
+        this.foreign = foreign;
+    }
+
+    void add(TestSpace space) {
+        spaces.add(space.name());
     }
 
     /** @param namespace for the objects that name none */
-    void apply(TestSpace space, String namespace, List<Manifest> manifests, Duration timeout)
+    void apply(TestWriter writer, String namespace, List<Manifest> manifests, Duration timeout)
             throws IOException, InterruptedException {
+        TestSpace space = writer.space();
         ServedKinds kinds = ServedKinds.read(api);
         for (Manifest manifest : manifests) {
             ServedKinds.Served kind = kinds.of(manifest)
@@ -59,17 +79,19 @@ final class TestManifests {
             String place = manifest.namespace().isEmpty() ? namespace : manifest.namespace();
             String path = kind.collection(place) + '/' + manifest.name();
             if (kind.isNamespaced() && place.equals(space.name())) {
-                send(manifest, path);
+                send(manifest, path, false);
             } else {
-                String user = isDefinition(manifest) ? RUN : space.name();
-                TestWait.until(manifest + " to be applied", timeout, () -> applyOutside(manifest, kind, path, user));
+                TestWait.until(manifest + " to be applied", timeout, () -> applyOutside(writer, manifest, kind, path));
             }
             if (isDefinition(manifest)) {
                 awaitServed(manifest, path, timeout);
                 kinds = ServedKinds.read(api);
             } else if (kind.apiVersion().equals("v1") && kind.kind().equals("Namespace")) {
                 TestSpace.awaitAccount(api, manifest.name());
-                space.includeOwn(manifest.name());
+                space.include(manifest.name());
+                if (hasCreated(path)) {
+                    space.includeOwn(manifest.name());
+                }
             }
         }
     }
@@ -80,16 +102,18 @@ final class TestManifests {
 
     /** Says why it must be tried again; empty if it is done. */
     private synchronized Optional<String> applyOutside(
-            Manifest manifest, ServedKinds.Served kind, String path, String user) throws IOException {
-        Optional<ObjectMetaView> before = api.find(path).map(ObjectMetaView::of);
+            TestWriter writer, Manifest manifest, ServedKinds.Served kind, String path) throws IOException {
+        Optional<JsonNode> before = api.find(path);
         if (before.isEmpty()) {
             beingCreated.add(path);
-        } else if (before.get().isTerminating()) {
+        } else if (ObjectMetaView.of(before.get()).isTerminating()) {
             return Optional.of("an earlier one is still being deleted");
+        } else if (!beingCreated.contains(path) && !isOfRun(writer.space(), path, before.get())) {
+            return foreign.change(writer, path, (ObjectNode) before.get(), isDryRun -> send(manifest, path, isDryRun).body());
         }
         RestResponse response;
         try {
-            response = send(manifest, path);
+            response = send(manifest, path, false);
         } catch (IllegalStateException refused) {
             beingCreated.remove(path);
             throw refused;
@@ -99,15 +123,66 @@ final class TestManifests {
             created.put(
                     path, new Created(kind, ObjectMetaView.of(response.body()).uid(), new HashSet<>()));
         }
+        String user = isDefinition(manifest) ? RUN : writer.space().name();
         Optional.ofNullable(created.get(path))
                 .ifPresent(object -> object.users().add(user));
         return Optional.empty();
     }
 
-    private RestResponse send(Manifest manifest, String path) throws IOException {
+    /** Sends a merge patch to an object that exists. */
+    void merge(TestWriter writer, String path, JsonNode patch, Duration timeout) throws InterruptedException {
+        TestWait.until(path + " to be changed", timeout, () -> {
+            JsonNode before = api.find(path).orElseThrow(() -> new IllegalArgumentException(path + " does not exist"));
+            if (isOfRun(writer.space(), path, before)) {
+                api.merge(path, patch);
+                return Optional.empty();
+            }
+            return foreign.change(writer, path, (ObjectNode) before, isDryRun -> api.merge(isDryRun ? path + "?dryRun=All" : path, patch));
+        });
+    }
+
+    void delete(TestWriter writer, NamedObject object) throws IOException {
+        JsonNode before = object.get();
+        if (isOfRun(writer.space(), object.path(), before)) {
+            api.delete(object.path());
+        } else {
+            foreign.delete(writer, object.path(), (ObjectNode) before);
+        }
+    }
+
+    /** Whether the run has created the object or its namespace. */
+    private synchronized boolean isOfRun(TestSpace space, String path, JsonNode object) throws IOException {
+        ObjectMetaView metadata = ObjectMetaView.of(object);
+        String namespace = path.equals(ClusterApi.NAMESPACES + '/' + metadata.name()) ? metadata.name() : metadata.namespace();
+        if (spaces.contains(namespace) || hasCreated(path) || hasCreated(ClusterApi.NAMESPACES + '/' + namespace)) {
+            return true;
+        }
+        // In the run's own cluster, only tests and their operators create objects.
+        return isOwnCluster && !existedBefore(space, path);
+    }
+
+    /** Compares the uid, because somebody else may have created an object of that name since. */
+    private synchronized boolean hasCreated(String path) throws IOException {
+        Created known = created.get(path);
+        return known != null
+                && api.find(path).filter(object -> ObjectMetaView.of(object).uid().equals(known.uid())).isPresent();
+    }
+
+    /** Whether the object existed when the test began. In doubt it did. */
+    private boolean existedBefore(TestSpace space, String path) throws IOException {
+        int slash = path.lastIndexOf('/');
+        String selector = URLEncoder.encode("metadata.name=" + path.substring(slash + 1), StandardCharsets.UTF_8);
+        RestResponse past = api.client()
+                .get(path.substring(0, slash) + "?resourceVersionMatch=Exact&resourceVersion=" + space.firstRevision()
+                        + "&fieldSelector=" + selector)
+                .send();
+        return !past.ok() || !past.body().path("items").isEmpty();
+    }
+
+    private RestResponse send(Manifest manifest, String path, boolean isDryRun) throws IOException {
         JsonNode object = ManifestDocument.withoutIdentity(manifest.object());
         RestResponse response = api.client()
-                .patch(path + APPLY)
+                .patch(path + APPLY + (isDryRun ? "&dryRun=All" : ""))
                 .body(RestRequest.APPLY_PATCH, object)
                 .send();
         return ClusterApi.checked(response, manifest);
@@ -125,7 +200,7 @@ final class TestManifests {
     }
 
     /**
-     * Deletes what only this test has applied, and returns the paths of what may still exist. Call it again until there are none.
+     * Deletes what only this test has applied, restores what it has overwritten, and returns the paths that are not done yet. Call it again until there are none.
      *
      * @param losesFinalizers the kinds whose objects do so if they are being deleted already
      */
@@ -147,7 +222,12 @@ final class TestManifests {
                 System.err.println("cannot delete " + path + " yet: " + Failures.text(e));
             }
         }
-        return paths.stream().filter(created::containsKey).toList();
+        return Stream.concat(paths.stream().filter(created::containsKey), restore(space).stream()).toList();
+    }
+
+    /** Restores what a test has overwritten, and returns the paths of what is not restored yet. */
+    Set<String> restore(TestSpace space) {
+        return foreign.restore(space);
     }
 
     private void remove(String path, Created object, Predicate<ServedKinds.Served> losesFinalizers) throws IOException {
@@ -171,7 +251,7 @@ final class TestManifests {
     /** Deletes the definitions that this run has created, unless somebody else has objects of them. */
     void deleteUnusedDefinitions() throws IOException {
         for (ServedKinds.Served kind : ServedKinds.read(api).preferred()) {
-            if (hasDefined(kind) && api.list(kind.everywhere() + "?limit=1").isEmpty()) {
+            if (hasCreated(DEFINITIONS + kind.resource()) && api.list(kind.everywhere() + "?limit=1").isEmpty()) {
                 api.delete(DEFINITIONS + kind.resource());
             }
         }

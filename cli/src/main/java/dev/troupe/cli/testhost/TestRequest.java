@@ -13,6 +13,11 @@ record TestRequest(Properties fields) {
         return value;
     }
 
+    /** A missing field is false. */
+    boolean flag(String name) {
+        return Boolean.parseBoolean(fields.getProperty(name));
+    }
+
     long pid() {
         return Long.parseLong(text("pid"));
     }

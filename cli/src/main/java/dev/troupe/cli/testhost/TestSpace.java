@@ -22,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 final class TestSpace implements TestHolding {
     private static final int MAX_PREFIX_CHARACTERS = 30;
     private static final Duration RECONNECTION = Duration.ofSeconds(10);
+    private static final Duration RESTORATION = Duration.ofMinutes(1);
 
     private final RunDirectory run;
     private final HostedCluster cluster;
@@ -138,6 +139,11 @@ final class TestSpace implements TestHolding {
             return Optional.empty();
         });
         applied.release(this, _ -> false); // what the first attempt has missed for that reason
+        // The next test must not begin before this.
+        TestWait.until("the objects that the test has overwritten to be restored", RESTORATION, () -> {
+            Set<String> pending = applied.restore(this);
+            return TestWait.unless(pending.isEmpty(), "these are not: " + String.join(", ", pending));
+        });
     }
 
     /** It may be called again. */
