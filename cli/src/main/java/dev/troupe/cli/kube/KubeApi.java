@@ -1,5 +1,7 @@
 package dev.troupe.cli.kube;
 
+import java.util.ArrayList;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
@@ -18,6 +20,8 @@ import java.util.function.Consumer;
 
 /** The requests of {@code troupe kube}. Servers that are busy for a moment are asked again. */
 final class KubeApi implements AutoCloseable {
+    static final String MANAGER = "troupe-kube";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ATTEMPTS = 10;
     private static final int TOO_MANY_REQUESTS = 429;
@@ -39,13 +43,19 @@ final class KubeApi implements AutoCloseable {
         return send(api.get(path));
     }
 
+    /** Empty only if the object does not exist. Any other failure is thrown. */
+    Optional<JsonNode> find(ManifestTarget target) {
+        RestResponse answer = get(target.path());
+        return answer.missing() ? Optional.empty() : Optional.of(answer.orThrow(target).body());
+    }
+
     RestResponse create(String collection, JsonNode object) {
         return send(api.post(collection + "?fieldValidation=Strict").body(RestRequest.JSON, object));
     }
 
     /** Creates an object, or changes an existing one so that it has all these fields. */
     RestResponse apply(String path, JsonNode object) {
-        return send(api.patch(path + "?fieldManager=troupe-kube&force=true&fieldValidation=Strict")
+        return send(api.patch(path + "?fieldManager=" + MANAGER + "&force=true&fieldValidation=Strict")
                 .body(RestRequest.APPLY_PATCH, object));
     }
 
@@ -62,6 +72,29 @@ final class KubeApi implements AutoCloseable {
     /** The objects of a collection; none if it does not exist. */
     List<JsonNode> list(String collection) {
         return get(collection).body().path("items").valueStream().toList();
+    }
+
+    /** As {@link #list}, for decisions in which a failure must not look like an empty collection. */
+    List<JsonNode> listOrThrow(String collection) {
+        return get(collection).orThrow(collection).body().path("items").valueStream().toList();
+    }
+
+    /** The paths of all collections in a namespace whose objects are deleted with it. */
+    List<String> collections(String namespace) {
+        List<String> groups = new ArrayList<>(List.of("/api/v1"));
+        for (JsonNode group : get("/apis").orThrow("the list of API groups").body().path("groups")) {
+            group.path("versions").forEach(version -> groups.add("/apis/" + Json.text(version, "groupVersion")));
+        }
+        List<String> collections = new ArrayList<>();
+        for (String group : groups) {
+            for (JsonNode resource : get(group).orThrow(group).body().path("resources")) {
+                if (resource.path("namespaced").asBoolean()
+                        && Json.texts(resource.path("verbs")).containsAll(List.of("list", "delete"))) {
+                    collections.add(group + "/namespaces/" + namespace + '/' + Json.text(resource, "name"));
+                }
+            }
+        }
+        return collections;
     }
 
     /**

@@ -27,7 +27,7 @@ final class KubePlayer {
     private final List<ManifestTarget> created = new ArrayList<>();
     private boolean stopped;
 
-    /** @param say receives what a slow step waits for */
+    /** @param say receives what a slow step waits for, and what a new volume hides */
     KubePlayer(KubeApi api, Consumer<String> say) {
         this.say = say;
         this.api = api;
@@ -52,6 +52,9 @@ final class KubePlayer {
         List<ManifestTarget> made = new ArrayList<>();
         for (ManifestTarget target : targets) {
             made.add(make(target));
+            if (target.isClaim() && isNew(target)) {
+                NamedVolumes.hiddenDirectories(target, targets).forEach(say);
+            }
         }
         ArrayNode owners = Json.array();
         made.stream()
@@ -87,9 +90,7 @@ final class KubePlayer {
         }
         prepare(target.namespace());
         boolean isNew = Workload.isWorkload(target.manifest()) || target.name().isEmpty();
-        if (target.kind().equals("PersistentVolumeClaim")
-                && !isNew
-                && api.get(target.path()).ok()) {
+        if (target.isClaim() && !isNew && api.find(target).isPresent()) {
             return target;
         }
         ObjectNode object = ManifestDocument.withoutIdentity(target.object());
@@ -142,6 +143,7 @@ final class KubePlayer {
         if (api.get(path).missing()) {
             ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
             object.putObject("metadata").put("name", namespace);
+            Ownership.mark(object, namespace);
             api.create(NAMESPACES, object).orThrow("namespace " + namespace);
             created.addFirst(new ManifestTarget(new Manifest("--namespace", object), NAMESPACES, ""));
         }

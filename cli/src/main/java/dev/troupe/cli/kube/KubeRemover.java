@@ -5,23 +5,26 @@ import dev.troupe.api.Json;
 import dev.troupe.pki.client.RestResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Deletes the objects of a file: first those with pods, then what the pods used. */
+/** Deletes the objects that {@code kube play} has created for a file: first those with pods, then what the pods used. */
 final class KubeRemover {
-    private static final String CLAIM = "PersistentVolumeClaim";
-
     private final KubeApi api;
+    private final Ownership ownership;
+    private final Dependents dependents;
     private final Consumer<String> say;
 
     /** @param say receives a line about each object that stays, or is slow to go */
-    KubeRemover(KubeApi api, Consumer<String> say) {
+    KubeRemover(KubeApi api, Ownership ownership, Consumer<String> say) {
         this.api = api;
+        this.ownership = ownership;
+        this.dependents = new Dependents(api);
         this.say = say;
     }
 
     /**
-     * Deletes the objects that exist, and returns when they are gone.
+     * Deletes the objects that exist and belong to the file, and returns when they are gone.
      *
      * @param targets in the order of their creation
      * @param volumes whether to delete claims of volumes, too
@@ -31,41 +34,40 @@ final class KubeRemover {
                 .filter(target -> Workload.isWorkload(target.manifest()))
                 .toList();
         List<String> pods = removeWorkloads(workloads);
-        List<ManifestTarget> others = new ArrayList<>(
-                targets.stream().filter(target -> !workloads.contains(target)).toList());
+        List<ManifestTarget> others = new ArrayList<>(targets);
+        others.removeAll(workloads);
         if (volumes) {
             workloads.forEach(target -> others.addAll(claimsOf(target)));
+        } else {
+            others.removeIf(ManifestTarget::isClaim);
         }
-        others.removeIf(target -> !volumes && keepsVolumes(target));
-        List<ManifestTarget> removed = new ArrayList<>();
-        for (ManifestTarget target : others.reversed()) {
-            if (delete(target, false)) {
-                removed.add(target);
-            }
-        }
-        removed.forEach(this::awaitGone);
+        List<ManifestTarget> holders = others.stream().filter(Dependents::holdsObjects).toList();
+        others.removeAll(holders);
+        List<ManifestTarget> removed = new ArrayList<>(removeOthers(others));
+        removed.addAll(removeOthers(holders));
         return new Removal(pods, removed);
     }
 
     /** As {@link #remove} with volumes, also with those that an earlier run has created although the file does not declare them. */
     Removal removeWithUndeclaredVolumes(List<ManifestTarget> targets) {
-        Removal declared = remove(targets, true);
-        List<ManifestTarget> claims = NamedVolumes.undeclared(targets).stream()
-                .filter(this::isOwnAndUnused)
-                .toList();
-        List<ManifestTarget> others = new ArrayList<>(declared.others());
-        others.addAll(remove(claims, true).others());
-        return new Removal(declared.pods(), others);
+        List<ManifestTarget> all = new ArrayList<>(targets);
+        for (ManifestTarget claim : NamedVolumes.undeclared(targets)) {
+            // A claim that the file only names may be one that another file declares.
+            if (api.find(claim).filter(NamedVolumes::wasCreatedUndeclared).isPresent()) {
+                all.add(claim);
+            }
+        }
+        return remove(all, true);
     }
 
     /** Deletes objects together with their pods. Returns the pods' names. */
-    List<String> removeWorkloads(List<ManifestTarget> workloads) {
+    private List<String> removeWorkloads(List<ManifestTarget> workloads) {
         List<String> pods = new ArrayList<>();
         List<ManifestTarget> deleted = new ArrayList<>();
         for (ManifestTarget target : workloads) {
-            RestResponse answer = api.get(target.path());
-            if (answer.ok()) {
-                for (JsonNode pod : NamespacePods.read(api, target.namespace()).of(answer.body())) {
+            Optional<JsonNode> stored = findDeletable(target);
+            if (stored.isPresent()) {
+                for (JsonNode pod : NamespacePods.read(api, target.namespace()).of(stored.get())) {
                     pods.add(Json.text(pod.path("metadata"), "name"));
                 }
                 if (delete(target, true)) {
@@ -75,6 +77,30 @@ final class KubeRemover {
         }
         deleted.forEach(this::awaitGone);
         return pods;
+    }
+
+    private List<ManifestTarget> removeOthers(List<ManifestTarget> targets) {
+        List<ManifestTarget> removed = new ArrayList<>();
+        for (ManifestTarget target : targets.reversed()) {
+            if (findDeletable(target).isPresent() && delete(target, false)) {
+                removed.add(target);
+            }
+        }
+        removed.forEach(this::awaitGone);
+        return removed;
+    }
+
+    /** Empty if the object does not exist, or must stay. */
+    private Optional<JsonNode> findDeletable(ManifestTarget target) {
+        Optional<JsonNode> stored = api.find(target);
+        if (stored.isEmpty()) {
+            return stored;
+        }
+        Optional<String> obstacle = ownership
+                .obstacleToDeletion(target, stored.get())
+                .or(() -> dependents.obstacleToDeletion(target, stored.get()));
+        obstacle.ifPresent(reason -> say.accept(target.kind() + ' ' + target.name() + " stays, because " + reason));
+        return obstacle.isPresent() ? Optional.empty() : stored;
     }
 
     private boolean delete(ManifestTarget target, boolean parts) {
@@ -87,35 +113,13 @@ final class KubeRemover {
                 "the end of " + target, say, () -> api.get(target.path()).missing());
     }
 
-    private boolean keepsVolumes(ManifestTarget target) {
-        if (target.kind().equals("Namespace")
-                && !api.list(target.path() + "/persistentvolumeclaims").isEmpty()) {
-            say.accept("namespace " + target.name() + " stays, because it has volumes; --force deletes both");
-            return true;
-        }
-        return target.kind().equals(CLAIM);
-    }
-
-    /** The claims that a StatefulSet has created from its templates. */
+    /** The claims whose names fit the templates of a StatefulSet. Those that it has created have the mark of their template. */
     private List<ManifestTarget> claimsOf(ManifestTarget workload) {
-        return api.list(NamedVolumes.collection(workload)).stream()
+        List<ManifestTarget> claims = api.list(NamedVolumes.collection(workload)).stream()
                 .map(claim -> NamedVolumes.claim(workload, Json.text(claim.path("metadata"), "name")))
                 .filter(claim -> NamedVolumes.creates(workload, claim))
                 .toList();
-    }
-
-    /** A claim that the file only names may be another application's. */
-    private boolean isOwnAndUnused(ManifestTarget claim) {
-        if (!NamedVolumes.wasCreatedUndeclared(api.get(claim.path()).body())) {
-            return false;
-        }
-        for (JsonNode pod : api.list("/api/v1/namespaces/" + claim.namespace() + "/pods")) {
-            if (NamedVolumes.claimNames(pod.path("spec")).contains(claim.name())) {
-                say.accept("volume " + claim.name() + " stays, because pod " + Json.text(pod.path("metadata"), "name")
-                        + " uses it");
-                return false;
-            }
-        }
-        return true;
+        claims.forEach(claim -> Ownership.mark(claim.manifest().object(), workload.name()));
+        return claims;
     }
 }

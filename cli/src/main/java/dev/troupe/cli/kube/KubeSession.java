@@ -91,21 +91,30 @@ public final class KubeSession implements AutoCloseable {
         List<ManifestTarget> owned = locate(configMaps, options.namespace());
         List<ManifestTarget> targets = new ArrayList<>(owned);
         targets.addAll(locate(manifests, options.namespace()));
+        Ownership ownership = new Ownership(api, targets);
+        List<ManifestTarget> used = ownership.checkForPlay();
+        ownership.recordMissingNames();
         for (ManifestTarget claim : NamedVolumes.undeclared(targets)) {
-            if (api.get(claim.path()).missing()) {
+            if (api.find(claim).isEmpty()) {
                 targets.add(claim);
             }
         }
+        for (ManifestTarget target : used) {
+            if (targets.remove(target)) {
+                say.accept(target.kind() + ' ' + target.name() + " exists already, and is used as it is");
+            }
+        }
+        KubeRemover remover = new KubeRemover(api, ownership, say);
         targets.sort(Comparator.comparing(ManifestTarget::manifest, CreationOrder.INSTANCE));
         if (options.replace()) {
-            replace(targets, owned);
+            replace(remover, targets, owned);
         }
         KubePlayer player = new KubePlayer(api, say);
         if (!options.start()) {
             new PlayReport(player.create(targets, owned), List.of()).lines().forEach(out);
             say.accept("the pods do not start; --replace without --start=false creates and starts them");
         } else if (options.attended()) {
-            attend(player, targets, owned);
+            attend(player, remover, targets, owned);
         } else {
             start(player, targets, owned);
         }
@@ -126,8 +135,7 @@ public final class KubeSession implements AutoCloseable {
         return targets;
     }
 
-    private void replace(List<ManifestTarget> targets, List<ManifestTarget> owned) {
-        KubeRemover remover = new KubeRemover(api, say);
+    private void replace(KubeRemover remover, List<ManifestTarget> targets, List<ManifestTarget> owned) {
         List<ManifestTarget> old = new ArrayList<>();
         for (ManifestTarget target : targets) {
             // What belonged to the deleted pods is being deleted, too, and must not be used again.
@@ -161,10 +169,10 @@ public final class KubeSession implements AutoCloseable {
     }
 
     /** As {@link #start}, until the pods have ended or a signal ends the command; then removes everything. */
-    private void attend(KubePlayer player, List<ManifestTarget> targets, List<ManifestTarget> owned) {
+    private void attend(KubePlayer player, KubeRemover remover, List<ManifestTarget> targets, List<ManifestTarget> owned) {
         Runnable removal = () -> {
             say.accept("removing what was created");
-            new KubeRemover(api, say).remove(player.stop(), true).lines().forEach(out);
+            remover.remove(player.stop(), true).lines().forEach(out);
         };
         Thread atEnd = new Thread(removal, "kube-removal");
         Runtime.getRuntime().addShutdownHook(atEnd);
@@ -200,7 +208,7 @@ public final class KubeSession implements AutoCloseable {
     }
 
     /**
-     * Deletes the objects that exist, and prints what was deleted.
+     * Deletes the objects that {@link #play} has created, and prints what was deleted.
      *
      * @param volumes whether to delete claims of volumes, too
      */
@@ -208,7 +216,9 @@ public final class KubeSession implements AutoCloseable {
         List<ManifestTarget> targets = locate(manifests, namespace).stream()
                 .filter(target -> !target.name().isEmpty())
                 .toList();
-        KubeRemover remover = new KubeRemover(api, say);
+        Ownership ownership = new Ownership(api, targets);
+        ownership.recordMissingNames();
+        KubeRemover remover = new KubeRemover(api, ownership, say);
         Removal removal = volumes ? remover.removeWithUndeclaredVolumes(targets) : remover.remove(targets, false);
         removal.lines().forEach(out);
     }

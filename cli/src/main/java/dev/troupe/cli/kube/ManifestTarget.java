@@ -25,6 +25,14 @@ record ManifestTarget(Manifest manifest, String collection, String namespace) {
         return manifest.name();
     }
 
+    boolean isClaim() {
+        return kind().equals(PodReferences.CLAIM);
+    }
+
+    boolean isNamespace() {
+        return kind().equals("Namespace") && manifest.apiVersion().equals("v1");
+    }
+
     /** The object with its namespace. */
     ObjectNode object() {
         ObjectNode object = manifest.object().deepCopy();

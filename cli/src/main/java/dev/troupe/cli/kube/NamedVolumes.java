@@ -1,5 +1,6 @@
 package dev.troupe.cli.kube;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -52,11 +53,45 @@ final class NamedVolumes {
                 if (known.stream().noneMatch(other -> other.path().equals(claim.path()) || creates(other, claim))) {
                     complete(claim.manifest().object());
                     annotations(claim.manifest().object()).put(UNDECLARED, "true");
+                    Ownership.mark(claim.manifest().object(), PodReferences.originalName(object, claim.kind(), name));
                     known.add(claim);
                 }
             }
         }
         return List.copyOf(known.subList(targets.size(), known.size()));
+    }
+
+    /** Tells, a line each, where the pods of a file mount a new claim over a directory of their image. */
+    static List<String> hiddenDirectories(ManifestTarget claim, List<ManifestTarget> targets) {
+        JsonNode spec = claim.manifest().object().path("spec");
+        if (Stream.of("volumeName", "dataSource", "dataSourceRef").anyMatch(spec::hasNonNull)) {
+            return List.of();
+        }
+        return targets.stream()
+                .filter(target -> Workload.isOfPodman(target.manifest()) && target.namespace().equals(claim.namespace()))
+                .map(target -> target.manifest().object())
+                .flatMap(object -> mountsOf(claim.name(), Workload.of(object).orElseThrow().podSpec(object)).stream())
+                .distinct()
+                .map(place -> "the new volume " + claim.name() + " is empty, and hides any files in " + place
+                        + ", which podman would copy into it")
+                .toList();
+    }
+
+    private static List<String> mountsOf(String claim, JsonNode podSpec) {
+        List<String> volumes = podSpec.path("volumes")
+                .valueStream()
+                .filter(volume -> Json.text(volume.path("persistentVolumeClaim"), "claimName").equals(claim))
+                .map(volume -> Json.text(volume, "name"))
+                .toList();
+        List<String> places = new ArrayList<>();
+        for (JsonNode container : PodmanPod.containers(podSpec)) {
+            for (JsonNode mount : container.path("volumeMounts")) {
+                if (volumes.contains(Json.text(mount, "name"))) {
+                    places.add(Json.text(mount, "mountPath") + " of the image " + Json.text(container, "image"));
+                }
+            }
+        }
+        return places;
     }
 
     static boolean wasCreatedUndeclared(JsonNode claim) {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Changes what podman writes or accepts into what Kubernetes needs for the same effect. Other kinds than podman's stay as they are. */
+/** Changes what podman writes or accepts into what Kubernetes needs for the same effect. Other kinds than podman's only get the mark of {@link Ownership}. */
 public final class PodmanManifests {
     private static final Set<String> OTHER_KINDS = Set.of("Service", "PersistentVolumeClaim", "ConfigMap", "Secret");
 
@@ -62,10 +62,11 @@ public final class PodmanManifests {
                 note.accept("it has no ports, and is left out");
                 continue;
             }
+            markOriginalName(manifest);
             if (Workload.isOfPodman(manifest) || isOtherKind(manifest)) {
                 rename(manifest, names, note);
                 adapt(manifest, directory, note);
-                renameClaims(manifest, names, note);
+                renameReferences(manifest, names, note);
             }
             adapted.add(manifest);
         }
@@ -114,22 +115,30 @@ public final class PodmanManifests {
         }
     }
 
-    /** The claims that its pods name, which the file need not declare. */
-    private static void renameClaims(Manifest manifest, GivenNames names, Consumer<String> note) {
-        ObjectNode object = manifest.object();
-        Workload.of(object).ifPresent(kind -> {
-            for (JsonNode volume : kind.podSpec(object).path("volumes")) {
-                PodmanNames.change(volume.path("persistentVolumeClaim"), "claimName", original -> {
-                    String name = PodmanNames.subdomain(original);
-                    // Not compared with the claims: podman writes My_Data in a claim, and my-data here.
-                    names.give(manifest, "claimName", original, name);
-                    if (!name.equals(original)) {
-                        note.accept("the volume " + original + " is the claim " + name + " here");
-                    }
-                    return name;
-                });
+    /** References follow the names of their objects, which the file need not declare. */
+    private static void renameReferences(Manifest manifest, GivenNames names, Consumer<String> note) {
+        PodReferences.forgetRenamed(manifest.object());
+        for (PodReferences.Reference reference : PodReferences.of(manifest.object())) {
+            String original = reference.name();
+            String name = PodmanNames.subdomain(original);
+            // Not compared with the declared objects: podman writes My_Data in a claim, and my-data here.
+            names.give(manifest, "reference to " + reference.kind(), original, name);
+            if (!name.equals(original)) {
+                PodReferences.rename(manifest.object(), reference, name);
+                if (reference.kind().equals(PodReferences.CLAIM)) {
+                    note.accept("the volume " + original + " is the claim " + name + " here");
+                }
             }
-        });
+        }
+    }
+
+    /** A StatefulSet copies the mark of a template, which is its own name, to the claims that it creates. */
+    private static void markOriginalName(Manifest manifest) {
+        Ownership.mark(manifest.object(), manifest.name());
+        if (Workload.isWorkload(manifest)) {
+            PodmanPod.objects(manifest.object().at("/spec/volumeClaimTemplates"))
+                    .forEach(template -> Ownership.mark(template, manifest.name()));
+        }
     }
 
     private static void adaptMetadata(JsonNode metadata, Consumer<String> note) {

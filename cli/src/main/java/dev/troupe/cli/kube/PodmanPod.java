@@ -21,7 +21,6 @@ final class PodmanPod {
         for (ObjectNode container : containers) {
             adaptPullPolicy(container);
             objects(container.path("ports")).forEach(PodmanPod::adaptPort);
-            adaptVariables(container);
             if (container.path("securityContext") instanceof ObjectNode security) {
                 adaptSecurity(security, spec.path("hostUsers").asBoolean(true), note);
             }
@@ -61,18 +60,6 @@ final class PodmanPod {
         PodmanNames.change(port, "protocol", protocol -> protocol.toUpperCase(Locale.ROOT));
         if (port.has("hostPort")) {
             port.putIfAbsent("containerPort", port.get("hostPort"));
-        }
-    }
-
-    /** References follow the names of their objects. */
-    private static void adaptVariables(JsonNode container) {
-        for (JsonNode variable : container.path("env")) {
-            PodmanNames.change(variable.at("/valueFrom/configMapKeyRef"), "name", PodmanNames::subdomain);
-            PodmanNames.change(variable.at("/valueFrom/secretKeyRef"), "name", PodmanNames::subdomain);
-        }
-        for (JsonNode source : container.path("envFrom")) {
-            PodmanNames.change(source.path("configMapRef"), "name", PodmanNames::subdomain);
-            PodmanNames.change(source.path("secretRef"), "name", PodmanNames::subdomain);
         }
     }
 

@@ -32,8 +32,6 @@ final class PodmanVolumes {
         for (ObjectNode volume : volumes) {
             leaveReadOnlyToMounts(volume, mounts);
             adaptHostPath(volume, directory, note);
-            PodmanNames.change(volume.path("configMap"), "name", PodmanNames::subdomain);
-            PodmanNames.change(volume.path("secret"), "secretName", PodmanNames::subdomain);
         }
         Map<String, String> renamed = PodmanNames.rename(volumes);
         mounts.forEach(mount -> PodmanNames.change(mount, "name", name -> renamed.getOrDefault(name, name)));
