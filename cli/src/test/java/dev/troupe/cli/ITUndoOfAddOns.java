@@ -21,7 +21,9 @@ class ITUndoOfAddOns {
             UndoCluster.User admin = cluster.admin;
             ObjectMetaView node = ObjectMetaView.of(admin.get("Node", "", "k01").body());
             assertThat(node.annotation(KeepTimes.SECRETS_ANNOTATION)).isEqualTo("0");
-            assertThat(node.annotation(KeepTimes.VOLUMES_ANNOTATION)).as("a time that is not set").isEmpty();
+            assertThat(node.annotation(KeepTimes.VOLUMES_ANNOTATION))
+                    .as("a time that is not set")
+                    .isEmpty();
             Path file = Files.createDirectory(cluster.node.etc("k01").resolve("manifests"))
                     .resolve("shop.yaml");
             Files.writeString(file, """

@@ -84,7 +84,8 @@ public final class Cluster {
 
     /**
      * Lets {@link #apply(String)}, {@link #delete} and {@link #script} change objects that the tests have not created, which they refuse
-     * otherwise. After the test, the changed fields get their old values, and deleted objects are created again.
+     * otherwise. After the test, the changed fields get their old values, and deleted objects are created again. In an existing cluster,
+     * it also lets {@link #buildImage} and {@link #loadImages} replace an image that other pods use, which is not restored.
      *
      * @return a copy of this object with that permission
      */
@@ -282,7 +283,10 @@ public final class Cluster {
     }
 
     private HostRequest request(String action) {
-        return use.request(action).with("namespace", namespace).with("millis", timeout.toMillis()).with("overwrite", mayOverwrite);
+        return use.request(action)
+                .with("namespace", namespace)
+                .with("millis", timeout.toMillis())
+                .with("overwrite", mayOverwrite);
     }
 
     HostRequest exclusiveRequest(String action) {

@@ -140,7 +140,8 @@ public final class KubeCommand implements Callable<Integer> {
     /** {@code troupe kube down}. */
     @Command(
             name = "down",
-            description = "Deletes the objects that kube play has created for a manifest file, and ends their pods. Volumes stay.")
+            description =
+                    "Deletes the objects that kube play has created for a manifest file, and ends their pods. Volumes stay.")
     public static final class Down implements Callable<Integer> {
         @Mixin
         private DirectoryOption where = new DirectoryOption();

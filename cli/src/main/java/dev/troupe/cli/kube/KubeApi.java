@@ -1,7 +1,5 @@
 package dev.troupe.cli.kube;
 
-import java.util.ArrayList;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
@@ -12,9 +10,11 @@ import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -46,7 +46,9 @@ final class KubeApi implements AutoCloseable {
     /** Empty only if the object does not exist. Any other failure is thrown. */
     Optional<JsonNode> find(ManifestTarget target) {
         RestResponse answer = get(target.path());
-        return answer.missing() ? Optional.empty() : Optional.of(answer.orThrow(target).body());
+        return answer.missing()
+                ? Optional.empty()
+                : Optional.of(answer.orThrow(target).body());
     }
 
     RestResponse create(String collection, JsonNode object) {
@@ -76,13 +78,19 @@ final class KubeApi implements AutoCloseable {
 
     /** As {@link #list}, for decisions in which a failure must not look like an empty collection. */
     List<JsonNode> listOrThrow(String collection) {
-        return get(collection).orThrow(collection).body().path("items").valueStream().toList();
+        return get(collection)
+                .orThrow(collection)
+                .body()
+                .path("items")
+                .valueStream()
+                .toList();
     }
 
     /** The paths of all collections in a namespace whose objects are deleted with it. */
     List<String> collections(String namespace) {
         List<String> groups = new ArrayList<>(List.of("/api/v1"));
-        for (JsonNode group : get("/apis").orThrow("the list of API groups").body().path("groups")) {
+        for (JsonNode group :
+                get("/apis").orThrow("the list of API groups").body().path("groups")) {
             group.path("versions").forEach(version -> groups.add("/apis/" + Json.text(version, "groupVersion")));
         }
         List<String> collections = new ArrayList<>();

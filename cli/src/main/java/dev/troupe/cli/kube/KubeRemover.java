@@ -41,7 +41,8 @@ final class KubeRemover {
         } else {
             others.removeIf(ManifestTarget::isClaim);
         }
-        List<ManifestTarget> holders = others.stream().filter(Dependents::holdsObjects).toList();
+        List<ManifestTarget> holders =
+                others.stream().filter(Dependents::holdsObjects).toList();
         others.removeAll(holders);
         List<ManifestTarget> removed = new ArrayList<>(removeOthers(others));
         removed.addAll(removeOthers(holders));

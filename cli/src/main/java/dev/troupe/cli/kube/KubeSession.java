@@ -169,7 +169,8 @@ public final class KubeSession implements AutoCloseable {
     }
 
     /** As {@link #start}, until the pods have ended or a signal ends the command; then removes everything. */
-    private void attend(KubePlayer player, KubeRemover remover, List<ManifestTarget> targets, List<ManifestTarget> owned) {
+    private void attend(
+            KubePlayer player, KubeRemover remover, List<ManifestTarget> targets, List<ManifestTarget> owned) {
         Runnable removal = () -> {
             say.accept("removing what was created");
             remover.remove(player.stop(), true).lines().forEach(out);

@@ -1,6 +1,5 @@
 package dev.troupe.cli.kube;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -8,6 +7,7 @@ import dev.troupe.apicommands.manifest.Manifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The claims that stand for podman's named volumes. Such a volume needs only a name, and is created for the first pod that names it. */
 final class NamedVolumes {
@@ -68,9 +68,11 @@ final class NamedVolumes {
             return List.of();
         }
         return targets.stream()
-                .filter(target -> Workload.isOfPodman(target.manifest()) && target.namespace().equals(claim.namespace()))
+                .filter(target -> Workload.isOfPodman(target.manifest())
+                        && target.namespace().equals(claim.namespace()))
                 .map(target -> target.manifest().object())
-                .flatMap(object -> mountsOf(claim.name(), Workload.of(object).orElseThrow().podSpec(object)).stream())
+                .flatMap(object ->
+                        mountsOf(claim.name(), Workload.of(object).orElseThrow().podSpec(object)).stream())
                 .distinct()
                 .map(place -> "the new volume " + claim.name() + " is empty, and hides any files in " + place
                         + ", which podman would copy into it")
@@ -80,7 +82,8 @@ final class NamedVolumes {
     private static List<String> mountsOf(String claim, JsonNode podSpec) {
         List<String> volumes = podSpec.path("volumes")
                 .valueStream()
-                .filter(volume -> Json.text(volume.path("persistentVolumeClaim"), "claimName").equals(claim))
+                .filter(volume -> Json.text(volume.path("persistentVolumeClaim"), "claimName")
+                        .equals(claim))
                 .map(volume -> Json.text(volume, "name"))
                 .toList();
         List<String> places = new ArrayList<>();

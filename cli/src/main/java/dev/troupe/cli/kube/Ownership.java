@@ -144,7 +144,8 @@ final class Ownership {
 
     private static boolean refersTo(ObjectNode workload, ManifestTarget target) {
         return PodReferences.of(workload).stream()
-                .anyMatch(reference -> reference.kind().equals(target.kind()) && reference.name().equals(target.name()));
+                .anyMatch(reference -> reference.kind().equals(target.kind())
+                        && reference.name().equals(target.name()));
     }
 
     private static String reason(ManifestTarget target, JsonNode stored) {
@@ -161,8 +162,8 @@ final class Ownership {
         String resource = target.collection().substring(target.collection().lastIndexOf('/') + 1);
         String namespace = target.namespace().isEmpty() ? "" : " -n " + target.namespace();
         String value = originalName(target).replace("'", "'\\''");
-        return "If it belongs to this file, run: kubectl annotate --overwrite " + resource + '/' + target.name() + namespace
-                + ' ' + ORIGINAL_NAME + "='" + value + "'";
+        return "If it belongs to this file, run: kubectl annotate --overwrite " + resource + '/' + target.name()
+                + namespace + ' ' + ORIGINAL_NAME + "='" + value + "'";
     }
 
     private List<ManifestTarget> withReferenced(List<ManifestTarget> referenced) {
@@ -178,9 +179,11 @@ final class Ownership {
             if (!Workload.isOfPodman(workload.manifest())) {
                 continue;
             }
-            for (PodReferences.Reference reference : PodReferences.of(workload.manifest().object())) {
+            for (PodReferences.Reference reference :
+                    PodReferences.of(workload.manifest().object())) {
                 ManifestTarget target = targetOf(workload, reference);
-                if (withReferenced(referenced).stream().noneMatch(known -> known.path().equals(target.path()))) {
+                if (withReferenced(referenced).stream()
+                        .noneMatch(known -> known.path().equals(target.path()))) {
                     referenced.add(target);
                 }
             }

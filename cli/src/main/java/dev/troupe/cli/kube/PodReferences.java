@@ -35,7 +35,9 @@ final class PodReferences {
     static List<Reference> of(ObjectNode workload) {
         List<Reference> references = new ArrayList<>();
         Workload.of(workload).map(kind -> kind.podSpec(workload)).ifPresent(spec -> collect(spec, references));
-        references.removeIf(reference -> !reference.parent().path(reference.field()).isTextual() || reference.name().isEmpty());
+        references.removeIf(
+                reference -> !reference.parent().path(reference.field()).isTextual()
+                        || reference.name().isEmpty());
         return references;
     }
 

@@ -38,7 +38,8 @@ record ClusterApi(ClusterLogin login) {
 
     /** Returns the object as it is afterwards. */
     JsonNode merge(String path, JsonNode patch) throws IOException {
-        return checked(client().patch(path).body(RestRequest.MERGE_PATCH, patch).send(), path).body();
+        return checked(client().patch(path).body(RestRequest.MERGE_PATCH, patch).send(), path)
+                .body();
     }
 
     void removeFinalizers(String path) throws IOException {

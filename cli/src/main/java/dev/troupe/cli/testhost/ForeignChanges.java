@@ -55,7 +55,8 @@ final class ForeignChanges {
     }
 
     /** Says why it must be tried again; empty if it is done. A write that would change nothing is not sent, and needs no permission. */
-    synchronized Optional<String> change(TestWriter writer, String path, ObjectNode before, Write write) throws IOException {
+    synchronized Optional<String> change(TestWriter writer, String path, ObjectNode before, Write write)
+            throws IOException {
         if (isHeldByAnother(writer, path)) {
             return Optional.of("another test has changed it, and has not ended");
         }
@@ -63,10 +64,12 @@ final class ForeignChanges {
         if (!api.find(path).equals(Optional.<JsonNode>of(before))) {
             return Optional.of("somebody else keeps changing it");
         }
-        ObjectNode patch = MergeDiff.between(ManifestDocument.withoutIdentity(after), ManifestDocument.withoutIdentity(before));
+        ObjectNode patch =
+                MergeDiff.between(ManifestDocument.withoutIdentity(after), ManifestDocument.withoutIdentity(before));
         if (!patch.isEmpty()) {
             requirePermission(writer, before, "change");
-            changes.add(new Change(writer.space().name(), path, new Undo.Patch(patch, before.at("/metadata/managedFields"))));
+            changes.add(new Change(
+                    writer.space().name(), path, new Undo.Patch(patch, before.at("/metadata/managedFields"))));
             write.send(false);
         }
         return Optional.empty();
@@ -93,13 +96,15 @@ final class ForeignChanges {
 
     private boolean isHeldByAnother(TestWriter writer, String path) {
         return changes.stream()
-                .anyMatch(change -> change.path().equals(path) && !change.test().equals(writer.space().name()));
+                .anyMatch(change -> change.path().equals(path)
+                        && !change.test().equals(writer.space().name()));
     }
 
     private static void requirePermission(TestWriter writer, JsonNode object, String verb) {
         if (!writer.mayOverwrite()) {
-            throw new IllegalStateException(describe(object) + " exists already, and was not created by these tests. To " + verb
-                    + " it until the test ends, use cluster.overwriting()");
+            throw new IllegalStateException(
+                    describe(object) + " exists already, and was not created by these tests. To " + verb
+                            + " it until the test ends, use cluster.overwriting()");
         }
     }
 
@@ -171,7 +176,12 @@ final class ForeignChanges {
         ObjectNode patch = Json.object();
         if (found.isEmpty()) {
             String collection = path.substring(0, path.lastIndexOf('/'));
-            ClusterApi.checked(api.client().post(collection).body(RestRequest.JSON, original).send(), path);
+            ClusterApi.checked(
+                    api.client()
+                            .post(collection)
+                            .body(RestRequest.JSON, original)
+                            .send(),
+                    path);
         } else {
             // The test's own client may have created another one of that name.
             patch = MergeDiff.between(ManifestDocument.withoutIdentity((ObjectNode) found.get()), original);

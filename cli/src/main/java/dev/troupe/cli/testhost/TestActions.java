@@ -51,7 +51,7 @@ final class TestActions {
         this.foreign = new ForeignChanges(cluster.api());
         this.applied = new TestManifests(cluster, foreign);
         this.ended = new EndedSpaces(cluster, applied);
-        this.images = new TestImages(run, cluster);
+        this.images = new TestImages(run, cluster, applied);
     }
 
     /** Returns the text of the answer. */
@@ -86,8 +86,8 @@ final class TestActions {
             case "await-field" ->
                 object(request).awaitField(request.text("path"), request.text("value"), request.timeout());
             case "script" -> script(request);
-            case "build-image" -> images.build(image(request));
-            case "load-images" -> images.load(Path.of(request.text("file")));
+            case "build-image" -> images.build(writer(request), image(request));
+            case "load-images" -> images.load(writer(request), Path.of(request.text("file")));
             case "fault" -> turn(request).breakNode(fault(request), request.text("node"), request.timeout());
             case "repair" -> turn(request).repair(request.text("node"), request.timeout());
             default ->

@@ -1,11 +1,7 @@
 package dev.troupe.cli.testhost;
 
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.api.view.ObjectMetaView;
@@ -13,6 +9,8 @@ import dev.troupe.apicommands.manifest.Manifest;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Does the writes of tests, and deletes what they have created outside of their namespaces. It leaves the objects of others to
@@ -109,7 +109,11 @@ final class TestManifests {
         } else if (ObjectMetaView.of(before.get()).isTerminating()) {
             return Optional.of("an earlier one is still being deleted");
         } else if (!beingCreated.contains(path) && !isOfRun(writer.space(), path, before.get())) {
-            return foreign.change(writer, path, (ObjectNode) before.get(), isDryRun -> send(manifest, path, isDryRun).body());
+            return foreign.change(
+                    writer,
+                    path,
+                    (ObjectNode) before.get(),
+                    isDryRun -> send(manifest, path, isDryRun).body());
         }
         RestResponse response;
         try {
@@ -137,7 +141,11 @@ final class TestManifests {
                 api.merge(path, patch);
                 return Optional.empty();
             }
-            return foreign.change(writer, path, (ObjectNode) before, isDryRun -> api.merge(isDryRun ? path + "?dryRun=All" : path, patch));
+            return foreign.change(
+                    writer,
+                    path,
+                    (ObjectNode) before,
+                    isDryRun -> api.merge(isDryRun ? path + "?dryRun=All" : path, patch));
         });
     }
 
@@ -153,19 +161,26 @@ final class TestManifests {
     /** Whether the run has created the object or its namespace. */
     private synchronized boolean isOfRun(TestSpace space, String path, JsonNode object) throws IOException {
         ObjectMetaView metadata = ObjectMetaView.of(object);
-        String namespace = path.equals(ClusterApi.NAMESPACES + '/' + metadata.name()) ? metadata.name() : metadata.namespace();
-        if (spaces.contains(namespace) || hasCreated(path) || hasCreated(ClusterApi.NAMESPACES + '/' + namespace)) {
+        String namespace =
+                path.equals(ClusterApi.NAMESPACES + '/' + metadata.name()) ? metadata.name() : metadata.namespace();
+        if (hasCreatedNamespace(namespace) || hasCreated(path)) {
             return true;
         }
         // In the run's own cluster, only tests and their operators create objects.
         return isOwnCluster && !existedBefore(space, path);
     }
 
+    boolean hasCreatedNamespace(String name) throws IOException {
+        return spaces.contains(name) || hasCreated(ClusterApi.NAMESPACES + '/' + name);
+    }
+
     /** Compares the uid, because somebody else may have created an object of that name since. */
     private synchronized boolean hasCreated(String path) throws IOException {
         Created known = created.get(path);
         return known != null
-                && api.find(path).filter(object -> ObjectMetaView.of(object).uid().equals(known.uid())).isPresent();
+                && api.find(path)
+                        .filter(object -> ObjectMetaView.of(object).uid().equals(known.uid()))
+                        .isPresent();
     }
 
     /** Whether the object existed when the test began. In doubt it did. */
@@ -222,7 +237,8 @@ final class TestManifests {
                 System.err.println("cannot delete " + path + " yet: " + Failures.text(e));
             }
         }
-        return Stream.concat(paths.stream().filter(created::containsKey), restore(space).stream()).toList();
+        return Stream.concat(paths.stream().filter(created::containsKey), restore(space).stream())
+                .toList();
     }
 
     /** Restores what a test has overwritten, and returns the paths of what is not restored yet. */
@@ -251,7 +267,8 @@ final class TestManifests {
     /** Deletes the definitions that this run has created, unless somebody else has objects of them. */
     void deleteUnusedDefinitions() throws IOException {
         for (ServedKinds.Served kind : ServedKinds.read(api).preferred()) {
-            if (hasCreated(DEFINITIONS + kind.resource()) && api.list(kind.everywhere() + "?limit=1").isEmpty()) {
+            if (hasCreated(DEFINITIONS + kind.resource())
+                    && api.list(kind.everywhere() + "?limit=1").isEmpty()) {
                 api.delete(DEFINITIONS + kind.resource());
             }
         }

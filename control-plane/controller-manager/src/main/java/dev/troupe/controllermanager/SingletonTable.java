@@ -1,6 +1,5 @@
 package dev.troupe.controllermanager;
 
-import dev.troupe.storage.binder.KeepTimesRecorder;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.CLUSTER_ONLY;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.PLANS;
 import static dev.troupe.controllermanager.SingletonSpec.Scope.SIMULATOR;
@@ -57,6 +56,7 @@ import dev.troupe.serviceaccount.TokenSecretController;
 import dev.troupe.storage.backup.RestoredCluster;
 import dev.troupe.storage.backup.VolumeBackupController;
 import dev.troupe.storage.binder.EphemeralVolumeController;
+import dev.troupe.storage.binder.KeepTimesRecorder;
 import dev.troupe.storage.binder.PersistentVolumeBinder;
 import dev.troupe.storage.binder.VolumeAttachmentController;
 import dev.troupe.storage.binder.VolumeProtection;

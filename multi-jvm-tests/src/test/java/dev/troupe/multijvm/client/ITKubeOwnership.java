@@ -61,7 +61,9 @@ class ITKubeOwnership {
 
     private String kube(int exitCode, String text, String... words) throws IOException {
         Stream<String> rest = Stream.of(file(text), "-n", workspace.namespace());
-        var said = troupe.attempt(Stream.of(Stream.of("kube"), Stream.of(words), rest).flatMap(part -> part).toArray(String[]::new));
+        var said = troupe.attempt(Stream.of(Stream.of("kube"), Stream.of(words), rest)
+                .flatMap(part -> part)
+                .toArray(String[]::new));
         assertThat(said.exitCode()).as(said.toString()).isEqualTo(exitCode);
         return said.err();
     }
@@ -84,7 +86,8 @@ class ITKubeOwnership {
         play(0, shop);
         String wiki = CLAIM.formatted("app_data") + SECRET.formatted("app_login", "wiki");
         assertThat(play(1, wiki))
-                .contains("for the name app-data, and not for app_data", "for the name app-login, and not for app_login");
+                .contains(
+                        "for the name app-data, and not for app_data", "for the name app-login, and not for app_login");
         assertThat(play(1, POD.formatted("wiki", "app_data"))).contains("and not for app_data");
         assertThat(down(wiki)).contains("PersistentVolumeClaim app-data stays", "Secret app-login stays");
         assertThat(objects()).containsExactly("persistentvolumeclaim/app-data", "secret/app-login");
@@ -97,7 +100,8 @@ class ITKubeOwnership {
     void ofWhatOthersHaveCreatedOnlyAVolumeIsUsedAndNothingIsDeleted() throws IOException {
         String all = CLAIM.formatted("data") + SECRET.formatted("login", "a") + POD.formatted("web", "other");
         workspace.apply(all);
-        assertThat(play(1, all)).contains("Secret login exists already, but kube play has not", "Pod web exists already, but");
+        assertThat(play(1, all))
+                .contains("Secret login exists already, but kube play has not", "Pod web exists already, but");
         assertThat(play(0, CLAIM.formatted("data") + POD.formatted("new", "data")))
                 .contains("data exists already, and is used as it is")
                 .doesNotContain("hides");
@@ -107,8 +111,12 @@ class ITKubeOwnership {
 
     @Test
     void aRenamedVolumeOfAnEarlierVersionBelongsToTheFileWhosePodUsesIt() throws IOException {
-        workspace.kubectl().run("apply", "--server-side", "--field-manager=troupe-kube", "-f", file(CLAIM.formatted("app-data")));
-        workspace.kubectl().run("create", "--field-manager=Java-http-client", "-f", file(POD.formatted("my-shop", "app-data")));
+        workspace
+                .kubectl()
+                .run("apply", "--server-side", "--field-manager=troupe-kube", "-f", file(CLAIM.formatted("app-data")));
+        workspace
+                .kubectl()
+                .run("create", "--field-manager=Java-http-client", "-f", file(POD.formatted("my-shop", "app-data")));
         assertThat(play(1, POD.formatted("wiki", "App_Data"))).contains("an earlier version has created it");
 
         String shop = CLAIM.formatted("app_data") + POD.formatted("My_Shop", "app_data");
@@ -122,7 +130,8 @@ class ITKubeOwnership {
     @Test
     void aNewVolumeSaysWhatItHidesAndStaysWhileAnotherPodUsesIt() throws IOException {
         String shop = CLAIM.formatted("data") + POD.formatted("shop", "data");
-        assertThat(play(0, shop)).contains("the new volume data is empty, and hides any files in /data of the image busybox:1.37");
+        assertThat(play(0, shop))
+                .contains("the new volume data is empty, and hides any files in /data of the image busybox:1.37");
         assertThat(play(0, POD.formatted("backup", "data"))).doesNotContain("hides");
         assertThat(down(shop)).contains("data stays, because pod backup uses it");
         assertThat(objects()).containsExactly("persistentvolumeclaim/data", "pod/backup");
@@ -137,7 +146,8 @@ class ITKubeOwnership {
         assertThat(down(text)).contains("stays, because it still has configmaps/other");
         workspace.kubectl().run("delete", "configmap", "other", "-n", name);
         down(text);
-        assertThat(workspace.kubectl().run("get", "namespace", name, "--ignore-not-found")).isEmpty();
+        assertThat(workspace.kubectl().run("get", "namespace", name, "--ignore-not-found"))
+                .isEmpty();
     }
 
     @Test

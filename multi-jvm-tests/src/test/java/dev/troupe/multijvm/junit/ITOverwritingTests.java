@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 @OwnCluster
 @TroupeCluster
 class ITOverwritingTests {
-    private static final String SETTINGS = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: live}, data: %s}";
+    private static final String SETTINGS =
+            "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: live}, data: %s}";
 
     @BeforeAll
     static void createLiveObjects(Cluster cluster) {
@@ -33,7 +34,9 @@ class ITOverwritingTests {
         for (String name : new String[] {"guarded", "changed", "deleted", "replaced"}) {
             assertThat(live.field("cm/" + name, ".data.colour")).as(name).isEqualTo("blue");
             assertThat(live.field("cm/" + name, ".data.size")).as(name).isEmpty();
-            assertThat(live.field("cm/" + name, ".metadata.managedFields[*].manager")).as(name).isEqualTo("kubectl-create");
+            assertThat(live.field("cm/" + name, ".metadata.managedFields[*].manager"))
+                    .as(name)
+                    .isEqualTo("kubectl-create");
         }
         assertThat(live.field("ns/live", ".metadata.annotations")).doesNotContain("exit 1");
     }

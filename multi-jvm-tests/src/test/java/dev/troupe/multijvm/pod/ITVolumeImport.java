@@ -126,7 +126,9 @@ class ITVolumeImport {
             shell("mkdir volume; cp old volume");
             assertThat(refusal("new.tar", "--replace")).contains("only of local volumes", "--no-snapshot");
             assertThat(shell("ls -A volume")).isEqualTo("old\n");
-            assertThat(volume("import", "-f", "new.tar", "--replace", "--no-snapshot").exitCode()).isZero();
+            assertThat(volume("import", "-f", "new.tar", "--replace", "--no-snapshot")
+                            .exitCode())
+                    .isZero();
             assertThat(shell("ls -A volume")).isEqualTo("new\n");
         } finally {
             workspace.kubectl().run("delete", "pv", workspace.namespace(), "--wait=false");

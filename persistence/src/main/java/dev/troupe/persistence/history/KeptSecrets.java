@@ -1,6 +1,5 @@
 package dev.troupe.persistence.history;
 
-import dev.troupe.protocol.history.KeepSettings;
 import com.typesafe.config.Config;
 import dev.troupe.api.ApiException;
 import dev.troupe.persistence.database.Database;
@@ -9,6 +8,7 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Parts;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.KeptSecret;

@@ -34,13 +34,15 @@ public final class KeepTimesRecorder implements Reconciler<ResourceKey> {
     }
 
     /** @param node the name of this control node, which has these settings */
-    public static Behavior<ReconcileLoop.Message> create(Controller.Context context, KeepSettings settings, String node) {
+    public static Behavior<ReconcileLoop.Message> create(
+            Controller.Context context, KeepSettings settings, String node) {
         return ReconcileLoop.create(context, new KeepTimesRecorder(context, settings, node));
     }
 
     @Override
     public List<FeedFilter> watched() {
-        return List.of(KeepSettings.controlNodes(), FeedFilter.of(Resources.NAMESPACES).named(KeepSettings.STORE.name()));
+        return List.of(
+                KeepSettings.controlNodes(), FeedFilter.of(Resources.NAMESPACES).named(KeepSettings.STORE.name()));
     }
 
     @Override
@@ -54,7 +56,8 @@ public final class KeepTimesRecorder implements Reconciler<ResourceKey> {
         KeepTimes stored = KeepSettings.stored(feed);
         long secrets = times.secrets().toSeconds();
         long volumes = times.volumes().toSeconds();
-        boolean isStored = secrets == stored.secrets().toSeconds() && volumes == stored.volumes().toSeconds();
+        boolean isStored = secrets == stored.secrets().toSeconds()
+                && volumes == stored.volumes().toSeconds();
         if (isStored || feed.find(key).isEmpty()) {
             return ReconcileResult.nothing();
         }

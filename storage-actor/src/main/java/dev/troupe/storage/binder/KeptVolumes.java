@@ -50,7 +50,8 @@ final class KeptVolumes {
     /** The volumes that have ended with their pods. If a restart loses one, it is only kept without need. */
     private final Set<String> ephemeral = new HashSet<>();
 
-    KeptVolumes(Controller.Context context, BindingWriter writer, @Nullable Duration keep, Supplier<Duration> clusterTime) {
+    KeptVolumes(
+            Controller.Context context, BindingWriter writer, @Nullable Duration keep, Supplier<Duration> clusterTime) {
         this.feed = context.feed();
         this.clock = context.clock();
         this.writer = writer;

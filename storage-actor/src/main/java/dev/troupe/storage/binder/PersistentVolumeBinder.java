@@ -61,7 +61,8 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     /** The claims that wait for the content of a snapshot or of another claim. */
     private final Set<ResourceKey> unfilled = new HashSet<>();
 
-    private PersistentVolumeBinder(Controller.Context context, @Nullable Duration keep, Supplier<Duration> clusterTime) {
+    private PersistentVolumeBinder(
+            Controller.Context context, @Nullable Duration keep, Supplier<Duration> clusterTime) {
         this.writer = new BindingWriter(context);
         this.helpers = new HelperPods(context.clock(), writer);
         this.provisioner = new VolumeProvisioner(writer, helpers, nodes, new FeedObjects(context.feed(), _ -> {}));

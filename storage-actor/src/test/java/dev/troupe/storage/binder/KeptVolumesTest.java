@@ -1,6 +1,5 @@
 package dev.troupe.storage.binder;
 
-import dev.troupe.protocol.history.KeepSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import dev.troupe.controller.ReconcileLoop;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.Era;
+import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The section {@code troupe.keep-deleted} of one control node. A time is null if it is not set, and the cluster's stored time then stays in
  * force. Only a time that is set can lower it.
  */
-public record KeepSettings(@Nullable Duration secrets, @Nullable Duration volumes) {
+public record KeepSettings(
+        @Nullable Duration secrets, @Nullable Duration volumes) {
     public static final KeepSettings UNSET = new KeepSettings(null, null);
 
     /** The object whose annotations store the cluster's times. It cannot be deleted, so it outlives every Node. */
@@ -62,7 +63,8 @@ public record KeepSettings(@Nullable Duration secrets, @Nullable Duration volume
 
     /** Returns the filter for the Nodes whose annotations count. */
     public static FeedFilter controlNodes() {
-        return FeedFilter.of(Resources.NODES).matching(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL));
+        return FeedFilter.of(Resources.NODES)
+                .matching(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL));
     }
 
     /** Returns the times that the cluster has stored; zero for one that it has not. */
