@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 final class KubeRemover {
     private final KubeApi api;
     private final Ownership ownership;
-    private final Dependents dependents;
+    private final DependentObjects dependents;
     private final Consumer<String> say;
 
     /** @param say receives a line about each object that stays, or is slow to go */
     KubeRemover(KubeApi api, Ownership ownership, Consumer<String> say) {
         this.api = api;
         this.ownership = ownership;
-        this.dependents = new Dependents(api);
+        this.dependents = new DependentObjects(api);
         this.say = say;
     }
 
@@ -42,7 +42,7 @@ final class KubeRemover {
             others.removeIf(ManifestTarget::isClaim);
         }
         List<ManifestTarget> holders =
-                others.stream().filter(Dependents::holdsObjects).toList();
+                others.stream().filter(DependentObjects::holdsObjects).toList();
         others.removeAll(holders);
         List<ManifestTarget> removed = new ArrayList<>(removeOthers(others));
         removed.addAll(removeOthers(holders));

@@ -26,7 +26,7 @@ record ManifestTarget(Manifest manifest, String collection, String namespace) {
     }
 
     boolean isClaim() {
-        return kind().equals(PodReferences.CLAIM);
+        return kind().equals(PodmanReferences.CLAIM);
     }
 
     boolean isNamespace() {

@@ -53,7 +53,8 @@ final class NamedVolumes {
                 if (known.stream().noneMatch(other -> other.path().equals(claim.path()) || creates(other, claim))) {
                     complete(claim.manifest().object());
                     annotations(claim.manifest().object()).put(UNDECLARED, "true");
-                    Ownership.mark(claim.manifest().object(), PodReferences.originalName(object, claim.kind(), name));
+                    Ownership.mark(
+                            claim.manifest().object(), PodmanReferences.originalName(object, claim.kind(), name));
                     known.add(claim);
                 }
             }

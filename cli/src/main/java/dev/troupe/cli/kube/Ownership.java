@@ -143,7 +143,7 @@ final class Ownership {
     }
 
     private static boolean refersTo(ObjectNode workload, ManifestTarget target) {
-        return PodReferences.of(workload).stream()
+        return PodmanReferences.of(workload).stream()
                 .anyMatch(reference -> reference.kind().equals(target.kind())
                         && reference.name().equals(target.name()));
     }
@@ -179,8 +179,8 @@ final class Ownership {
             if (!Workload.isOfPodman(workload.manifest())) {
                 continue;
             }
-            for (PodReferences.Reference reference :
-                    PodReferences.of(workload.manifest().object())) {
+            for (PodmanReferences.Reference reference :
+                    PodmanReferences.of(workload.manifest().object())) {
                 ManifestTarget target = targetOf(workload, reference);
                 if (withReferenced(referenced).stream()
                         .noneMatch(known -> known.path().equals(target.path()))) {
@@ -191,10 +191,10 @@ final class Ownership {
         return referenced;
     }
 
-    private static ManifestTarget targetOf(ManifestTarget workload, PodReferences.Reference reference) {
+    private static ManifestTarget targetOf(ManifestTarget workload, PodmanReferences.Reference reference) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", reference.kind());
         object.putObject("metadata").put("name", reference.name());
-        mark(object, PodReferences.originalName(workload.manifest().object(), reference.kind(), reference.name()));
+        mark(object, PodmanReferences.originalName(workload.manifest().object(), reference.kind(), reference.name()));
         String collection = "/api/v1/namespaces/" + workload.namespace() + '/' + reference.plural();
         return new ManifestTarget(new Manifest(workload.manifest().origin(), object), collection, workload.namespace());
     }

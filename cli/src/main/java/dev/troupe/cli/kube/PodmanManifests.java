@@ -117,15 +117,15 @@ public final class PodmanManifests {
 
     /** References follow the names of their objects, which the file need not declare. */
     private static void renameReferences(Manifest manifest, GivenNames names, Consumer<String> note) {
-        PodReferences.forgetRenamed(manifest.object());
-        for (PodReferences.Reference reference : PodReferences.of(manifest.object())) {
+        PodmanReferences.forgetRenamed(manifest.object());
+        for (PodmanReferences.Reference reference : PodmanReferences.of(manifest.object())) {
             String original = reference.name();
             String name = PodmanNames.subdomain(original);
             // Not compared with the declared objects: podman writes My_Data in a claim, and my-data here.
             names.give(manifest, "reference to " + reference.kind(), original, name);
             if (!name.equals(original)) {
-                PodReferences.rename(manifest.object(), reference, name);
-                if (reference.kind().equals(PodReferences.CLAIM)) {
+                PodmanReferences.rename(manifest.object(), reference, name);
+                if (reference.kind().equals(PodmanReferences.CLAIM)) {
                     note.accept("the volume " + original + " is the claim " + name + " here");
                 }
             }

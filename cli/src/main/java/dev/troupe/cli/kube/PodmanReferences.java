@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The claims, Secrets and ConfigMaps that the pods of a workload name, and the names that they had in the file. */
-final class PodReferences {
+final class PodmanReferences {
     static final String CLAIM = "PersistentVolumeClaim";
 
     private static final String SECRET = "Secret";
@@ -29,7 +29,7 @@ final class PodReferences {
         }
     }
 
-    private PodReferences() {}
+    private PodmanReferences() {}
 
     /** Empty for an object without pods. */
     static List<Reference> of(ObjectNode workload) {

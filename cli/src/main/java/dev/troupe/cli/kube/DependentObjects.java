@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds the objects that the deletion of a namespace, a definition or a claim would take along or harm. */
-final class Dependents {
+final class DependentObjects {
     /** What the cluster creates in a namespace by itself, as a resource or as {@code RESOURCE/NAME}. */
     private static final Set<String> AUTOMATIC =
             Set.of("events", "endpoints", "serviceaccounts/default", "configmaps/kube-root-ca.crt");
 
     private final KubeApi api;
 
-    Dependents(KubeApi api) {
+    DependentObjects(KubeApi api) {
         this.api = api;
     }
 
