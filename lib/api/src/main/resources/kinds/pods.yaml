@@ -31,4 +31,4 @@ code:
   validation: dev.troupe.api.validation.pod.PodValidation
   warnings: dev.troupe.api.validation.pod.PodObjectWarnings
   printer: dev.troupe.apiserver.table.PodPrinter
-  strategy: dev.troupe.engine.pod.PodStrategy
+  strategy: dev.troupe.engine.pod.PodStrategy#of

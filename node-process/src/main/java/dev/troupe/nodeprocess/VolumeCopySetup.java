@@ -58,7 +58,7 @@ record VolumeCopySetup(
                 new LocalVolumeFiles(state),
                 pool,
                 volumes.contents(),
-                new PodCommands(node, api.feed(), this::run),
+                new PodCommands(node, api.feed(), api.objects(), api.clock(), this::run),
                 traffic,
                 archive,
                 Math.max(1, config.getBytes("troupe.volumes.transfer-rate")),

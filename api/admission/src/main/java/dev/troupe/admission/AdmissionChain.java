@@ -142,6 +142,7 @@ public final class AdmissionChain implements ObjectClient {
                 new PodSecurityNamespaces(feed, written),
                 new PodSecurityAdmission(entities, feed, written, audit),
                 new DeviceAdminAccess(entities, feed, written),
+                new SnapshotHookEvents(),
                 new ScriptAdmission(feed, kinds, written),
                 new CertificateRequests(written)));
         return new AdmissionChain(

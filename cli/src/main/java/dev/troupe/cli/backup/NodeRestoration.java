@@ -8,6 +8,7 @@ import dev.troupe.persistence.PersistenceSettings;
 import dev.troupe.persistence.database.JournalSize;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.persistence.history.RestorationRoom;
+import dev.troupe.persistence.history.RestoreConsent;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.persistence.replication.SurvivorRecovery;
 import dev.troupe.protocol.history.PointInTime;
@@ -26,12 +27,17 @@ public final class NodeRestoration {
     private final Config config;
     private final PersistenceSettings settings;
     private final Consumer<String> say;
+    private final RestoreConsent consent;
 
-    /** @param config the node's */
-    public NodeRestoration(Config config, Consumer<String> say) {
+    /**
+     * @param config the node's
+     * @param yes whether access that was removed later may return without a question
+     */
+    public NodeRestoration(Config config, Consumer<String> say, boolean yes) {
         this.config = config;
         this.settings = PersistenceSettings.from(config);
         this.say = say;
+        this.consent = new ReturningAccess(yes, say);
     }
 
     /** @param copy receives a backup of the journal as it is; null for none */
@@ -50,7 +56,7 @@ public final class NodeRestoration {
             }
         }
         // The database may be lost, and the backup of an earlier era.
-        Restoration.Options later = options.knowing(ExpectedJournal.eraStart(config));
+        Restoration.Options later = options.knowing(ExpectedJournal.eraStart(config)).asking(consentOrDelete(copy));
         Path newest = Download.newestBeside(backup);
         try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
             report(Restoration.run(settings, source, Files.exists(newest) ? later.withNewer(newest) : later), others);
@@ -77,7 +83,21 @@ public final class NodeRestoration {
     /** @param copy receives a backup of the journal as it is */
     public void rewind(PointInTime moment, Path copy) throws IOException, SQLException {
         List<String> others = requireOthersStopped();
-        report(Restoration.rewind(settings, moment, copy, say), others);
+        report(Restoration.rewind(settings, moment, copy, say, consentOrDelete(copy)), others);
+    }
+
+    /** After a refusal the journal is as it was, so its copy would only take space. */
+    private RestoreConsent consentOrDelete(@Nullable Path copy) {
+        return returning -> {
+            try {
+                consent.require(returning);
+            } catch (IOException refusal) {
+                if (copy != null) {
+                    Files.deleteIfExists(copy);
+                }
+                throw refusal;
+            }
+        };
     }
 
     private List<String> requireOthersStopped() throws IOException, SQLException {

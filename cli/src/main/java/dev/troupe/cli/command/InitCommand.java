@@ -8,6 +8,7 @@ import dev.troupe.apicommands.history.HistoryQuery;
 import dev.troupe.apicommands.token.TimeToLive;
 import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
+import dev.troupe.cli.backup.ReturningAccess;
 import dev.troupe.cli.join.BackupInitialization;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
@@ -162,6 +163,9 @@ public final class InitCommand implements Callable<Integer> {
             description = "How long it is valid; 0 for ever (default: ${DEFAULT-VALUE}).")
     private String tokenLife = "24h0m0s";
 
+    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP + " Only with --from-backup.")
+    private boolean yes;
+
     @Option(
             names = "--from-backup",
             paramLabel = "PLACE",
@@ -193,7 +197,7 @@ public final class InitCommand implements Callable<Integer> {
             refuse(OF_THE_CLUSTER, "cannot be used with --from-backup, which takes it from the backup");
             return fromBackup(backup);
         }
-        refuse(List.of("--at", "--backup-key", "--s3-credentials"), "needs --from-backup");
+        refuse(List.of("--at", "--backup-key", "--s3-credentials", "--yes"), "needs --from-backup");
         JoiningSettings network = newNetwork();
         NodeSettings.Machine first = firstMachine(network);
         RangeChecks ranges = rangeChecks(first, network);
@@ -226,7 +230,7 @@ public final class InitCommand implements Callable<Integer> {
         }
         try (Archive archive = place.open(name, Optional.empty());
                 Download download = new Download(archive, moment)) {
-            BackupInitialization cluster = new BackupInitialization(download);
+            BackupInitialization cluster = new BackupInitialization(download, yes);
             NodeSettings.Machine first = firstMachine(cluster.network());
             Initialization.Options options = options(first, cluster.network());
             return checked(options, rangeChecks(first, cluster.network()).warning(), () -> {

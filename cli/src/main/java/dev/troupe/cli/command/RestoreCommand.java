@@ -9,6 +9,7 @@ import dev.troupe.backup.Archive;
 import dev.troupe.backup.Download;
 import dev.troupe.backup.store.BackupPlace;
 import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.cli.backup.ReturningAccess;
 import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.local.LocalCluster;
 import dev.troupe.cli.local.LocalRestoration;
@@ -76,6 +77,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--force", description = "Permanently replaces the database's content.")
     private boolean force;
+
+    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP)
+    private boolean yes;
 
     @Option(names = "--no-copy", description = "With --force on a node: does not save its journal first.")
     private boolean noCopy;
@@ -164,7 +168,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         "this machine is no control node; troupe init --from-backup makes one from a backup");
             }
             new Reset(layout).requireStopped();
-            this.node = new NodeRestoration(NodeFile.settings(layout.nodeConf()), System.out::println);
+            this.node = new NodeRestoration(NodeFile.settings(layout.nodeConf()), System.out::println, yes);
             this.copy = layout.data().resolve("before-restore-" + Instant.now().toEpochMilli());
         }
 
@@ -212,7 +216,7 @@ public final class RestoreCommand implements Callable<Integer> {
                     .state()
                     .isEmpty();
             LocalCluster.Spec spec = new LocalCluster.Spec(nodes, database.url("embedded"), runtime, isolated);
-            System.out.print(new LocalRestoration(where.directory()).restore(from, spec));
+            System.out.print(new LocalRestoration(where.directory()).restore(from, spec, yes));
             if (made) {
                 System.err.println("created a cluster with " + spec.options()
                         + "; a backup does not contain these options. To change them, run troupe down --purge, and"

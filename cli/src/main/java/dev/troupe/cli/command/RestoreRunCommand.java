@@ -3,6 +3,7 @@ package dev.troupe.cli.command;
 import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.cli.backup.NodeRestoration;
+import dev.troupe.cli.backup.ReturningAccess;
 import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.history.Restoration;
 import dev.troupe.protocol.history.PointInTime;
@@ -35,6 +36,9 @@ public final class RestoreRunCommand implements Callable<Integer>, CommandRunner
     @Option(names = "--force", description = "Replaces the database's content.")
     private boolean force;
 
+    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP)
+    private boolean yes;
+
     @Option(names = "--at", description = "Restores the state at this time.")
     private @Nullable String at;
 
@@ -43,7 +47,7 @@ public final class RestoreRunCommand implements Callable<Integer>, CommandRunner
 
     @Override
     public Integer call() throws IOException, SQLException {
-        NodeRestoration node = new NodeRestoration(NodeFile.settings(configuration), System.out::println);
+        NodeRestoration node = new NodeRestoration(NodeFile.settings(configuration), System.out::println, yes);
         PointInTime moment = at == null ? null : PointInTime.parse(at, Instant.now());
         if (copy != null && moment != null) {
             node.rewind(moment, copy);

@@ -37,7 +37,7 @@ public record Fork(ForkSource source, Path backup, @Nullable PointInTime moment)
             Path keys = SecretKeysFile.of(backup);
             say.accept("restoring the journal");
             System.out.print(new LocalRestoration(directory)
-                    .restore(new LocalRestoration.Source(backup, keys, false, moment), spec));
+                    .restore(new LocalRestoration.Source(backup, keys, false, moment), spec, true));
             Files.delete(keys);
             Files.delete(backup);
             say.accept("starting "

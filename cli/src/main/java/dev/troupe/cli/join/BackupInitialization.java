@@ -42,15 +42,20 @@ public final class BackupInitialization {
             List.of(MEMBERS, "troupe.node.labels", "troupe.node.external-addresses", SECRETS_KEY);
 
     private final Download download;
+    private final boolean yes;
     private final Path formerFile;
     private final Config former;
 
-    /** @throws IOException if the backup is not of a cluster of machines */
-    public BackupInitialization(Download download) throws IOException {
+    /**
+     * @param yes whether access that was removed after the restored moment may return without a question
+     * @throws IOException if the backup is not of a cluster of machines
+     */
+    public BackupInitialization(Download download, boolean yes) throws IOException {
         if (!download.files().has(ClusterFiles.NODE_CONF)) {
             throw new IOException("the backup is of a local cluster; troupe restore brings that back");
         }
         this.download = download;
+        this.yes = yes;
         this.formerFile = download.nodeConf();
         this.former = NodeFile.settings(formerFile);
     }
@@ -103,7 +108,7 @@ public final class BackupInitialization {
         try (Closeable removal = () -> FileTrees.delete(keys)) {
             assert removal != null;
             download.files().writeTo(keys, download.files().secretsKey()::equals);
-            new NodeRestoration(config, say)
+            new NodeRestoration(config, say, yes)
                     .restore(
                             journal.file(),
                             new Restoration.Options(journal.keys(), false, moment, journal.known()),

@@ -2,6 +2,7 @@ package dev.troupe.cli.local;
 
 import dev.troupe.api.Failures;
 import dev.troupe.apicommands.access.ClusterDirectory;
+import dev.troupe.cli.backup.ReturningAccess;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Programs;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalRestoration {
     /** The lines for the user; the others are log messages. */
     private static final Pattern RESULT =
-            Pattern.compile("the restoration needs |restored |not restored: |the journal before ");
+            Pattern.compile("the restoration needs |restored |not restored: |the journal before |" + ReturningAccess.PREFIX);
 
     private final ClusterDirectory directory;
 
@@ -53,10 +54,11 @@ public final class LocalRestoration {
      * Restores in a JVM in the network namespace of the cluster's first node, which reaches its database.
      *
      * @param spec the cluster to create if there is none in the directory
+     * @param yes whether access that was removed later may return without a question
      * @return a summary of a few lines
      * @throws IllegalStateException if the cluster runs or the state cannot be restored; nothing has been changed then
      */
-    public String restore(Source source, LocalCluster.Spec spec) {
+    public String restore(Source source, LocalCluster.Spec spec, boolean yes) {
         LocalCluster local = new LocalCluster(directory, System.err::println);
         ClusterState cluster = local.state().orElseGet(() -> local.make(spec));
         LocalNetworkBridge bridge = new LocalNetworkBridge(cluster);
@@ -69,7 +71,7 @@ public final class LocalRestoration {
         try {
             NodeState node = cluster.nodes().getFirst();
             local.starter(cluster).configure().accept(node);
-            String report = run(commandLine(bridge, node, source));
+            String report = runWithConsent(commandLine(bridge, node, source), yes);
             LocalRecovery.followOnly(directory, cluster, node);
             return report;
         } finally {
@@ -110,6 +112,32 @@ public final class LocalRestoration {
         return command;
     }
 
+    /** The other JVM has no terminal. So it stops with its list, this one asks, and the restoration runs again. */
+    private static String runWithConsent(List<String> command, boolean yes) {
+        List<String> accepting = new ArrayList<>(command);
+        accepting.add("--yes");
+        try {
+            return run(yes ? accepting : command);
+        } catch (NeedsConsent stopped) {
+            try {
+                new ReturningAccess(false, System.out::println).require(stopped.returning);
+            } catch (IOException refusal) {
+                throw new IllegalStateException(Failures.text(refusal), refusal);
+            }
+            return run(accepting);
+        }
+    }
+
+    /** The restoration has changed nothing, because access would return. */
+    private static final class NeedsConsent extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+        private final transient List<String> returning;
+
+        NeedsConsent(List<String> returning) {
+            this.returning = returning;
+        }
+    }
+
     /** Without a time limit: a journal may be large. */
     private static String run(List<String> command) {
         try {
@@ -128,6 +156,13 @@ public final class LocalRestoration {
                 throw new IllegalStateException("cannot restore: see " + log);
             }
             Files.delete(log);
+            List<String> returning = said.lines()
+                    .filter(line -> line.startsWith(ReturningAccess.PREFIX))
+                    .map(line -> line.substring(ReturningAccess.PREFIX.length()))
+                    .toList();
+            if (failed && !returning.isEmpty() && !command.contains("--yes")) {
+                throw new NeedsConsent(returning);
+            }
             if (failed) {
                 throw new IllegalStateException("cannot restore: " + refusal);
             }

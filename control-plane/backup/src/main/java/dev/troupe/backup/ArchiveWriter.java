@@ -313,6 +313,17 @@ public final class ArchiveWriter {
         }
     }
 
+    /** As {@link #ship}, for a caller that ships rarely: it continues the newest backup, and not its own last shipment. */
+    void catchUp(long head) throws IOException {
+        shipment.lock();
+        try {
+            shipped = 0;
+            ship(head);
+        } finally {
+            shipment.unlock();
+        }
+    }
+
     private void shipChanges(long head) throws IOException {
         addAuthority();
         long after = shipped;

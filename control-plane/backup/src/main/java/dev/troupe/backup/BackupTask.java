@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,8 @@ final class BackupTask {
     private @Nullable Instant last;
     private Instant retryAt = Instant.MIN;
     private boolean stopped;
+    private final AtomicBoolean isRequested = new AtomicBoolean();
+    private volatile @Nullable ScheduledExecutorService executor;
 
     /** Does what is due, and returns the time up to which the backup reaches. */
     @FunctionalInterface
@@ -90,11 +94,28 @@ final class BackupTask {
     Runnable start(Duration delay, Duration pause) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("troupe-backup-" + kind).factory());
+        executor = thread;
         thread.scheduleWithFixedDelay(this::run, delay.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
         return () -> {
             stop();
             thread.shutdownNow();
         };
+    }
+
+    /** Runs a started task once more after this time. Requests in the meantime share that run. It does not block. */
+    void runAfter(Duration delay) {
+        if (!(executor instanceof ScheduledExecutorService thread) || isRequested.getAndSet(true)) {
+            return;
+        }
+        Runnable once = () -> {
+            isRequested.set(false);
+            run();
+        };
+        try {
+            thread.schedule(once, delay.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException _) {
+            // The task has been stopped.
+        }
     }
 
     private synchronized void stop() {

@@ -45,7 +45,7 @@ public final class Backups {
         this.spool = new Spool(settings.node().data().resolve("backup-spool"));
     }
 
-    /** Keeps full backups on this node's disk until {@code end} completes, and withdraws the reports of those that are off. */
+    /** Keeps full backups, and the changes up to the last revocation, on this node's disk until {@code end} completes. Withdraws the reports of those that are off. */
     public void keepLocal(CompletionStage<?> end) {
         String node = settings.node().name();
         if (settings.place().isEmpty()) {
@@ -58,13 +58,18 @@ public final class Backups {
         }
         Path folder = settings.node().backups();
         Shipment local = new Shipment(BackupPlace.of(folder));
+        RevocationWatch revocations = new RevocationWatch(context.feed());
         BackupTask.Attempt attempt = () -> {
             DurableFiles.createDirectories(folder);
-            return local.backUpIfDue();
+            return local.backUpIfDue(revocations.latest());
         };
-        Runnable stop = new BackupTask(BackupReport.LOCAL, node, folder.toString(), attempt, context)
-                .start(atMostTheInterval(FIRST_LOCAL), atMostTheInterval(CHECK_EVERY));
-        end.whenComplete((_, _) -> stop.run());
+        BackupTask task = new BackupTask(BackupReport.LOCAL, node, folder.toString(), attempt, context);
+        Runnable stop = task.start(atMostTheInterval(FIRST_LOCAL), atMostTheInterval(CHECK_EVERY));
+        revocations.start(() -> task.runAfter(settings.shipEvery()));
+        end.whenComplete((_, _) -> {
+            revocations.close();
+            stop.run();
+        });
     }
 
     /** Ships to the place while the actor lives. */
@@ -110,7 +115,7 @@ public final class Backups {
         @Override
         public Instant run() throws IOException {
             inspectIfDue();
-            return shipment.backUpIfDue();
+            return shipment.backUpIfDue(0);
         }
 
         private void inspectIfDue() {
@@ -137,6 +142,7 @@ public final class Backups {
         private final BackupPlace place;
         private @Nullable ArchiveWriter writer;
         private String folder = "";
+        private long reached;
 
         Shipment(BackupPlace place) {
             this.place = place;
@@ -159,9 +165,14 @@ public final class Backups {
             return begin;
         }
 
-        Instant backUpIfDue() throws IOException {
+        /** @param required a revision that must not wait for the next full backup; 0 for none */
+        Instant backUpIfDue(long required) throws IOException {
             ArchiveWriter current = open();
             Instant newest = current.backUpIfDue(context.feed().head());
+            if (required > reached) {
+                current.catchUp(Math.max(required, context.feed().head()));
+                reached = required;
+            }
             Optional<String> omissions = current.omissions();
             if (omissions.isPresent()) {
                 throw new BackupTask.Incomplete(omissions.get(), newest);

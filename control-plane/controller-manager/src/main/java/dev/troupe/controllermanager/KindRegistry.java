@@ -15,6 +15,7 @@ import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.ResourceMetrics;
 import dev.troupe.rbac.RbacIndex;
 import dev.troupe.resource.rbac.CertificateRequestStrategy;
+import dev.troupe.resource.rbac.RbacExecRights;
 import dev.troupe.service.allocator.ServiceRanges;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,8 +42,10 @@ public final class KindRegistry {
     public static Map<String, ResourceStrategy> strategies(
             Allocator.Source allocator, ServiceRanges ranges, DnsConfigMaps dns, RbacIndex roles) {
         CertificateRequestStrategy.RequestCheck requestCheck = CertificateRequest::flaw;
+        RbacExecRights execRights = new RbacExecRights(roles);
         return byResource(
-                Code::strategy, new KindParts<>(ResourceStrategy.class, allocator, ranges, dns, roles, requestCheck));
+                Code::strategy,
+                new KindParts<>(ResourceStrategy.class, allocator, ranges, dns, roles, requestCheck, execRights));
     }
 
     /**

@@ -53,7 +53,7 @@ record RecordedScope(List<String> namespaces) {
     /** An Event about a Node, or a chaos run's span that has hit no object in a namespace. */
     private static boolean isAboutTheCluster(StoredObject event) {
         String kind = Json.text(event.view().path("involvedObject"), "kind");
-        return kind.equals("Node") || (kind.equals("Namespace") && ChaosEvents.mayBeSpan(event.key()));
+        return kind.equals("Node") || (ChaosEvents.mayBeSpan(event.key()) && ChaosEvents.isAboutRun(event.view()));
     }
 
     /** The namespace that an object is in, or that it is. */

@@ -1,6 +1,7 @@
 package dev.troupe.history.recording;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
@@ -116,7 +117,7 @@ final class RowExport {
                 .anyMatch(subject -> visible.shows(subject, entry.revision()));
     }
 
-    /** The row without the content of a Secret, whoever asks. */
+    /** The row without the content of a Secret and the output of a chaos check, whoever asks. */
     private JournalEntry shareable(JournalEntry entry) {
         ObjectEvent event = entry.event();
         StoredObject object = entry.object();
@@ -124,6 +125,10 @@ final class RowExport {
         if (entry.key().resource().equals(Resources.SECRETS)) {
             object = StoredObject.of(entry.key(), SecretContent.removed(object.tree()));
             patch = patch == null ? null : SecretContent.replaced(patch, ChangeJson.HIDDEN);
+        }
+        if (ChaosEvents.mayBeSpan(entry.key())) {
+            object = StoredObject.of(entry.key(), (ObjectNode) ChaosEvents.withoutCheckOutput(object.tree()));
+            patch = patch == null ? null : ChaosEvents.withoutCheckOutput(patch);
         }
         Cause cause = event.cause();
         if (cause != null && tellsOfOtherRow(cause) && !revisions.contains(cause.revision())) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RecordingRouteTest {
     private static final UserInfo ADMIN = new UserInfo("root", List.of(UserInfo.MASTERS));
     private static final UserInfo BOB = new UserInfo("bob", List.of());
+    private static final String ABOUT_RUN = "involvedObject: {kind: Namespace, name: troupe-chaos-x}";
     private static final String PERIOD = "from=" + at(20) + "&to=" + at(60);
 
     private final RecordingLines cluster = new RecordingLines();
@@ -132,7 +133,7 @@ final class RecordingRouteTest {
         cluster.row(22, "configmaps/troupe-chaos-x/probe", "v1 ConfigMap", "");
         cluster.row(23, "events/default/of-node", "v1 Event", "involvedObject: {kind: Node}");
         cluster.row(24, "events/default/of-pod", "v1 Event", "involvedObject: {kind: Pod}");
-        cluster.row(25, "events/default/troupe-chaos-x.1.0", "v1 Event", "involvedObject: {kind: Namespace}");
+        cluster.row(25, "events/default/troupe-chaos-x.1.0", "v1 Event", ABOUT_RUN);
         cluster.row(26, "persistentvolumes//own", "v1 PersistentVolume", "spec: {claimRef: {namespace: shop}}");
         cluster.row(27, "persistentvolumes//foreign", "v1 PersistentVolume", "spec: {claimRef: {namespace: other}}");
         assertThat(rows(record(ADMIN, PERIOD + "&namespace=shop")))
@@ -144,6 +145,28 @@ final class RecordingRouteTest {
                         "25 events/default/troupe-chaos-x.1.0",
                         "26 persistentvolumes//own");
         assertThat(rows(record(ADMIN, PERIOD))).hasSize(9).noneMatch(row -> row.contains("probe"));
+    }
+
+    @Test
+    void hasNoCommandLineOrOutputThatAnOlderVersionHasStoredOfACheck() throws IOException {
+        String old = "message: 'the check \"./balance.sh --account 4711\" failed: postgres://app:hunter2@db'";
+        cluster.row(10, "events/default/troupe-chaos-x.1.0", "v1 Event", ABOUT_RUN + ", " + old);
+        cluster.row(30, "events/default/troupe-chaos-x.1.0", "v1 Event", ABOUT_RUN + ", " + old, yaml(old), null);
+        String present = "message: 'the chaos check checks[1] failed'";
+        cluster.row(31, "events/default/troupe-chaos-x.2.0", "v1 Event", ABOUT_RUN + ", " + present);
+        for (String query : List.of(PERIOD, PERIOD + "&namespace=shop")) {
+            assertThat(record(ADMIN, query))
+                    .contains("a chaos check failed", "the chaos check checks[1] failed")
+                    .doesNotContain("balance.sh", "4711", "hunter2");
+        }
+    }
+
+    @Test
+    void hasTheSpansOfTheNamespaceDefaultOnlyIfThatIsRecorded() throws IOException {
+        String loss = "involvedObject: {kind: Namespace, name: default}, message: ReplicaSet payroll did not recover";
+        cluster.row(30, "events/default/troupe-chaos-x.1.0", "v1 Event", loss);
+        assertThat(record(ADMIN, PERIOD + "&namespace=shop")).doesNotContain("payroll");
+        assertThat(record(ADMIN, PERIOD + "&namespace=default")).contains("payroll");
     }
 
     @Test

@@ -115,7 +115,7 @@ class ITPastStates {
 
             assertThat(fork.attempt("restore", "--at", later).err()).contains("node-1 runs; stop the cluster first");
             copy.down();
-            assertThat(fork.run("restore", "--at", later))
+            assertThat(fork.run("restore", "--at", later, "--yes"))
                     .contains("up to revision " + later + "; the cluster continues from revision 2000000000000")
                     .contains("the journal before this is in " + root);
             copy.up(LocalCluster.Spec.of(copy.state().orElseThrow()));

@@ -32,6 +32,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -79,15 +80,17 @@ public final class Restoration {
      * @param moment restores the cluster as it was then; null for the newest state
      * @param known a revision that clients may have seen, if it is higher than those of the backup and of the database
      * @param newer a later backup of the same cluster, whose revocations are kept; null for none
+     * @param consent is asked if access would return
      */
     public record Options(
             Map<String, byte[]> keys,
             boolean force,
             @Nullable PointInTime moment,
             long known,
-            @Nullable Path newer) {
+            @Nullable Path newer,
+            RestoreConsent consent) {
         public Options(Map<String, byte[]> keys, boolean force, @Nullable PointInTime moment, long known) {
-            this(keys, force, moment, known, null);
+            this(keys, force, moment, known, null, RestoreConsent.GIVEN);
         }
 
         public Options(Map<String, byte[]> keys, boolean force, @Nullable PointInTime moment) {
@@ -96,11 +99,15 @@ public final class Restoration {
 
         /** Returns these options with a further revision that clients may have seen. */
         public Options knowing(long revision) {
-            return new Options(keys, force, moment, Math.max(known, revision), newer);
+            return new Options(keys, force, moment, Math.max(known, revision), newer, consent);
         }
 
         public Options withNewer(Path backup) {
-            return new Options(keys, force, moment, known, backup);
+            return new Options(keys, force, moment, known, backup, consent);
+        }
+
+        public Options asking(RestoreConsent other) {
+            return new Options(keys, force, moment, known, newer, other);
         }
     }
 
@@ -122,7 +129,7 @@ public final class Restoration {
      * @param copy receives a backup of the whole journal first
      * @param say is told first how much room it needs
      */
-    public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy, Consumer<String> say)
+    public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy, Consumer<String> say, RestoreConsent consent)
             throws IOException, SQLException {
         return within(settings, database -> {
             RestorationRoom room = new RestorationRoom(settings, JournalSize.needed(database));
@@ -131,7 +138,7 @@ public final class Restoration {
             save(database, copy);
             room.require();
             try (InputStream backup = new BufferedInputStream(Files.newInputStream(copy))) {
-                return restore(database, settings, backup, new Options(Map.of(), true, moment));
+                return restore(database, settings, backup, new Options(Map.of(), true, moment).asking(consent));
             }
         });
     }
@@ -250,6 +257,9 @@ public final class Restoration {
                     ? new RestoredMoment.Selected(reader.head(), 0)
                     : past.select(moment, reader.compacted(), reader.head());
             long head = selected.revision();
+            AccessState restored = AccessState.read(connection, head);
+            AccessState newest = revocations.newestAfter(restored).orElse(restored);
+            revocations.addMissingSecrets(restored, newest);
             Sql.execute(connection, "SELECT troupe_find_live_objects()");
             Sql.execute(connection, "ALTER TABLE event_journal ENABLE TRIGGER keep_live_objects");
             long begins = (Math.max(Math.max(reader.head(), present), options.known()) / ERA + 1) * ERA;
@@ -261,6 +271,11 @@ public final class Restoration {
             List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
             List<String> incomplete = DropRequests.restore(connection, dropped, reader.compacted(), head);
             List<String> revoked = RevocationWriter.repeat(connection, cipher, revocations, head, erased);
+            List<String> returning = new ArrayList<>(restored.accessMissingIn(newest));
+            returning.addAll(RevocationWriter.remainingTokens(connection, cipher, restored.secretsMissingIn(newest)));
+            if (!returning.isEmpty()) {
+                options.consent().require(returning);
+            }
             connection.commit();
             Sql.execute(connection, "ANALYZE event_journal");
             connection.commit();

@@ -18,6 +18,7 @@ import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.object.OwnTrustBundles;
+import dev.troupe.protocol.object.RevokedAccess;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
 import dev.troupe.protocol.object.UserInfo;
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 final class RevocationWriter {
     private static final String LAST = "SELECT max(sequence_number) OVER (), event_ser_manifest, event_payload,"
             + " sequence_number FROM event_journal WHERE persistence_id = ? ORDER BY ordering DESC LIMIT 1";
-    private static final String ACCOUNT_TOKEN = "kubernetes.io/service-account-token";
 
     private static final String IN_NAMESPACES =
             "SELECT persistence_id FROM live_object WHERE split_part(persistence_id, '/', 2) = ANY(?)";
@@ -91,6 +91,20 @@ final class RevocationWriter {
         erased.forEach(name -> writer.absent.add(ResourceKey.parse(name)));
         writer.releaseDependents();
         return writer.report;
+    }
+
+    /** A line for each of these Secrets that still exists in the restored journal, and has a token. */
+    static List<String> remainingTokens(Connection connection, RowCipher cipher, List<String> secrets) throws SQLException {
+        RevocationWriter writer = new RevocationWriter(connection, cipher);
+        List<String> lines = new ArrayList<>();
+        for (String path : secrets) {
+            ResourceKey key = ResourceKey.parse(path);
+            LastRow last = writer.last(key);
+            if (last.exists() && RevokedAccess.isToken(writer.decrypted(key, last).object())) {
+                lines.add(path + ": its token");
+            }
+        }
+        return lines;
     }
 
     private void revokeCertificates(Revocations known) throws SQLException {
@@ -150,7 +164,7 @@ final class RevocationWriter {
             return;
         }
         JournalEntry entry = decrypted(key, last);
-        if (Json.text(entry.object().view(), "type").equals(ACCOUNT_TOKEN)
+        if (RevokedAccess.isToken(entry.object())
                 && (uids.contains("") || uids.contains(entry.object().header().uid()))) {
             append(
                     last,

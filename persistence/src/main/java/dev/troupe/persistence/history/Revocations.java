@@ -1,5 +1,6 @@
 package dev.troupe.persistence.history;
 
+import static dev.troupe.persistence.journal.Continuity.ERA;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
@@ -8,6 +9,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.persistence.encryption.RowCipher;
+import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -23,9 +25,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +66,9 @@ final class Revocations {
     /** The deletions of all other Secrets, by path. Their type may be encrypted, so the restored Secret tells it. */
     private final Map<String, Set<Deletion>> secrets = new TreeMap<>();
 
+    /** The end of each journal that was read. */
+    private final List<AccessState> states = new ArrayList<>();
+
     /** @param uid empty if it is encrypted */
     private record Deletion(long revision, String uid) {}
 
@@ -92,7 +100,10 @@ final class Revocations {
         JournalEntry list = null;
         try (InputStream file = new BufferedInputStream(Files.newInputStream(backup));
                 BackupReader reader = new BackupReader(file)) {
+            AccessState state = new AccessState(reader.head());
+            states.add(state);
             for (JsonNode row = reader.row(); row != null; row = reader.row()) {
+                state.add(row);
                 String id = Json.text(row, "id");
                 if (id.equals(LIST)) {
                     list = EntryCodec.decode(BackupReader.payload(row), Json.text(row, "manifest"));
@@ -124,6 +135,31 @@ final class Revocations {
             }
         }
         add(list);
+        states.add(AccessState.read(connection, JournalReader.head(connection)));
+    }
+
+    /** The newest known state of the cluster, if that is later than the restored one. */
+    Optional<AccessState> newestAfter(AccessState restored) {
+        return states.stream()
+                .filter(state -> state.isLaterThan(restored))
+                .max(Comparator.comparingLong(AccessState::head));
+    }
+
+    /**
+     * Counts the Secrets that the newest state lacks as deleted, although the rows of their deletion may have been compacted. In a
+     * later era they can also be missing because a restoration has gone back to a time before them, which revokes nothing.
+     */
+    void addMissingSecrets(AccessState restored, AccessState newest) {
+        if (restored.head() / ERA != newest.head() / ERA) {
+            return;
+        }
+        for (String id : restored.secretsMissingIn(newest)) {
+            if (id.startsWith(TOKENS)) {
+                deletions.merge(id, newest.head(), Math::max);
+            } else {
+                secrets.computeIfAbsent(id, _ -> new HashSet<>()).add(new Deletion(newest.head(), ""));
+            }
+        }
     }
 
     /** The type of a row is not encrypted. */

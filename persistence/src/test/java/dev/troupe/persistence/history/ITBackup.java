@@ -176,7 +176,7 @@ class ITBackup {
         PersistenceSettings settings = PersistenceSettings.from(TestSystem.local(from));
         Path copy = folder.resolve("copy");
         long present = Restoration.within(settings, JournalSize::needed);
-        Restoration.rewind(settings, new PointInTime.Revision(2), copy, _ -> {});
+        Restoration.rewind(settings, new PointInTime.Revision(2), copy, _ -> {}, RestoreConsent.GIVEN);
         RestorationRoom room = RestorationRoom.of(settings, copy);
         assertThat(room.journalBytes()).isBetween(present * 9 / 10, present * 11 / 10);
         assertThat(room.require()).isEqualTo("the restoration needs about 65 MiB on the database's server");

@@ -2,6 +2,7 @@ package dev.troupe.persistence.history;
 
 import static dev.troupe.persistence.history.Journals.differences;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
@@ -14,15 +15,24 @@ import dev.troupe.persistence.support.TestNode;
 import dev.troupe.persistence.support.TestSystem;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.join.CaRotationKeys;
+import dev.troupe.protocol.journal.ChangeType;
+import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.OwnTrustBundles;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
 import dev.troupe.protocol.object.WriteRequest;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +40,12 @@ class ITRestoredRevocations {
     private static final ResourceKey LIST = TroupeState.REVOKED_CERTIFICATES;
     private static final ResourceKey DELETED = ResourceKey.parse("secrets/kube-system/bootstrap-token-aaaaaa");
     private static final ResourceKey VALID = ResourceKey.parse("secrets/kube-system/bootstrap-token-bbbbbb");
+    private static final ResourceKey SYSTEM = ResourceKey.parse("namespaces//kube-system");
+    private static final ResourceKey BINDING = ResourceKey.parse("rolebindings.rbac.authorization.k8s.io/shop/team");
+    private static final ResourceKey ACCOUNT = ResourceKey.parse("serviceaccounts/shop/deployer");
+    private static final ResourceKey TOKEN = ResourceKey.parse("secrets/shop/deployer-token");
+    private static final String TEAM = "{\"roleRef\": {\"kind\": \"Role\", \"name\": \"edit\"}, \"subjects\": [%s]}";
+    private static final String BOB = "{\"kind\": \"User\", \"name\": \"bob\"}";
     private static final String ALICE = "2020-01-01T00:00:00Z alice";
     private static final String THIEF = "2020-01-02T00:00:00Z thief";
 
@@ -86,6 +102,100 @@ class ITRestoredRevocations {
         DatabaseAddress empty = TestDatabase.create();
         restore(empty, older, new Restoration.Options(Map.of(), false, null).withNewer(newer));
         assertKept(empty);
+    }
+
+    @Test
+    void asksBeforeAccessReturnsAndChangesNothingAfterARefusal(@TempDir Path folder) throws Exception {
+        DatabaseAddress own = TestDatabase.create();
+        Path older = backUpAccess(own, folder);
+        try (TestNode node = new TestNode(TestSystem.local(own))) {
+            append(node, ChangeType.UPDATED, BINDING, TEAM.formatted(BOB), 2);
+            append(node, ChangeType.DELETED, ACCOUNT, "{}", 2);
+        }
+        List<String> listed = new ArrayList<>();
+        RestoreConsent refusing = returning -> {
+            listed.addAll(returning);
+            throw new IOException("no");
+        };
+        Restoration.Options options = new Restoration.Options(Map.of(), true, null);
+        assertThatThrownBy(() -> restore(own, older, options.asking(refusing))).hasMessage("no");
+        assertThat(listed)
+                .containsExactly(
+                        BINDING.path() + ": Role edit for User thief",
+                        ACCOUNT.path() + ": its tokens that have not expired");
+        assertThat(existing(own)).containsExactly(BINDING, TOKEN, DELETED);
+
+        restore(own, older, options.asking(_ -> {}));
+        assertThat(existing(own)).containsExactly(BINDING, ACCOUNT, TOKEN, DELETED);
+        restore(own, older, options.asking(refusing));
+    }
+
+    @Test
+    void aTokenStaysDeletedWhenTheRowsOfItsDeletionAreCompacted(@TempDir Path folder) throws Exception {
+        DatabaseAddress own = TestDatabase.create();
+        Path older = backUpAccess(own, folder);
+        forgetSecrets(own);
+        assertThat(restore(own, older, new Restoration.Options(Map.of(), true, null)).revoked()).hasSize(2);
+        assertThat(existing(own)).containsExactly(BINDING, ACCOUNT);
+
+        // In a later era, a restoration may have removed them. So they return, but not unasked.
+        List<String> listed = new ArrayList<>();
+        forgetSecrets(own);
+        restore(own, older, new Restoration.Options(Map.of(), true, null).asking(listed::addAll));
+        assertThat(listed).containsExactly(DELETED.path() + ": its token", TOKEN.path() + ": its token");
+    }
+
+    @Test
+    void theJournalOfAnotherClusterHasRevokedNothing(@TempDir Path folder) throws Exception {
+        Path older = backUpAccess(TestDatabase.create(), folder);
+        DatabaseAddress other = TestDatabase.create();
+        try (TestNode node = new TestNode(TestSystem.local(other))) {
+            append(node, ChangeType.CREATED, SYSTEM, "{\"metadata\": {\"uid\": \"other\"}}", 1);
+            IntStream.range(0, 10).forEach(number -> node.put(ResourceKey.parse("configmaps/shop/c" + number), "x"));
+        }
+        List<String> listed = new ArrayList<>();
+        restore(other, older, new Restoration.Options(Map.of(), true, null).asking(listed::addAll));
+        assertThat(listed).isEmpty();
+        assertThat(existing(other)).containsExactly(BINDING, ACCOUNT, TOKEN, DELETED);
+    }
+
+    private static Path backUpAccess(DatabaseAddress database, Path folder) throws Exception {
+        Path file = folder.resolve("older");
+        try (TestNode node = new TestNode(TestSystem.local(database))) {
+            append(node, ChangeType.CREATED, SYSTEM, "{\"metadata\": {\"uid\": \"own\"}}", 1);
+            append(node, ChangeType.CREATED, BINDING, TEAM.formatted(BOB + ", " + BOB.replace("bob", "thief")), 1);
+            append(node, ChangeType.CREATED, ACCOUNT, "{}", 1);
+            append(node, ChangeType.CREATED, TOKEN, "{\"type\": \"kubernetes.io/service-account-token\"}", 1);
+            node.put(DELETED, "content");
+            backUp(node, file);
+            node.put(ResourceKey.parse("configmaps/shop/later"), "content");
+        }
+        return file;
+    }
+
+    private static void append(TestNode node, ChangeType type, ResourceKey key, String fields, long number) {
+        ObjectNode tree = (ObjectNode) Json.read(fields);
+        Json.child(tree, "metadata").put("name", key.name()).put("namespace", key.namespace());
+        JournalEntry entry = new JournalEntry(type, Entries.creation(key, "").event(), StoredObject.of(key, tree));
+        node.append(entry, number).toCompletableFuture().join();
+    }
+
+    /** Leaves the journal as a compaction does after the deletion of all Secrets. */
+    private static void forgetSecrets(DatabaseAddress address) throws Exception {
+        Restoration.within(PersistenceSettings.from(TestSystem.local(address)), database -> {
+            try (Connection connection = database.dedicated();
+                    Statement statement = connection.createStatement()) {
+                return statement.executeUpdate("DELETE FROM event_journal WHERE starts_with(persistence_id, 'secrets/')");
+            }
+        });
+    }
+
+    private static List<ResourceKey> existing(DatabaseAddress database) throws Exception {
+        try (TestNode node = new TestNode(TestSystem.local(database))) {
+            return Stream.of(BINDING, ACCOUNT, TOKEN, DELETED)
+                    .filter(key -> node.feed().find(key).isPresent())
+                    .toList();
+        }
     }
 
     private static void assertKept(DatabaseAddress database) throws Exception {

@@ -1,28 +1,34 @@
 package dev.troupe.storage.copies;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ContainerView;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.pod.SnapshotHooks;
 import dev.troupe.storage.adapter.CopyPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** Runs the commands that pods want before and after a snapshot of one of their volumes. */
 public final class PodCommands {
-    private static final String BEFORE = "local.troupe.dev/before-snapshot";
-    private static final String AFTER = "local.troupe.dev/after-snapshot";
-    private static final String CONTAINER = "local.troupe.dev/snapshot-container";
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     /** The container runtime. */
@@ -33,12 +39,16 @@ public final class PodCommands {
 
     private final String node;
     private final ChangeFeed feed;
+    private final ObjectClient objects;
+    private final InstantSource clock;
     private final Containers containers;
     private final Set<String> reserved = new HashSet<>();
 
-    public PodCommands(String node, ChangeFeed feed, Containers containers) {
+    public PodCommands(String node, ChangeFeed feed, ObjectClient objects, InstantSource clock, Containers containers) {
         this.node = node;
         this.feed = feed;
+        this.objects = objects;
+        this.clock = clock;
         this.containers = containers;
     }
 
@@ -68,9 +78,12 @@ public final class PodCommands {
         List<StoredObject> pods = feed.list(FeedFilter.of(Resources.PODS).onNode(node)).objects().stream()
                 .filter(pod -> podUids.contains(pod.header().uid()))
                 .toList();
-        List<String> failures = run(pods, BEFORE);
+        // Both are recorded first, so that a slow API never keeps an application waiting between them.
+        record(pods, SnapshotHooks.BEFORE);
+        record(pods, SnapshotHooks.AFTER);
+        List<String> failures = run(pods, SnapshotHooks.BEFORE);
         CopyPrograms.Hold end = () -> {
-            failures.addAll(run(pods, AFTER));
+            failures.addAll(run(pods, SnapshotHooks.AFTER));
             if (!failures.isEmpty()) {
                 throw new IOException(String.join("; ", failures));
             }
@@ -81,6 +94,32 @@ public final class PodCommands {
         return end;
     }
 
+    /** Writes the Events from which the audit log learns of the runs. No command runs without its Event. */
+    private void record(List<StoredObject> pods, String annotation) throws IOException {
+        for (StoredObject pod : pods) {
+            if (pod.metadata().annotation(annotation).isBlank() || !containerNames(pod).contains(container(pod))) {
+                continue;
+            }
+            ObjectNode event = SnapshotHooks.Run.of(node, pod, container(pod), annotation).event(clock.instant());
+            ResourceKey key = new ResourceKey(Resources.EVENTS, pod.key().namespace(), ObjectMetaView.of(event).name());
+            WriteOptions options = WriteOptions.internal("node-agent", clock.instant());
+            try {
+                objects.write(new WriteRequest.Create(key, event, options)).toCompletableFuture().join();
+            } catch (CompletionException e) {
+                throw new IOException("the command " + annotation + " of the pod " + pod.key().name()
+                        + " was not run, because its event cannot be recorded: " + Failures.text(e), e);
+            }
+        }
+    }
+
+    private static List<String> containerNames(StoredObject pod) {
+        return pod.asPod().spec().containers().stream().map(ContainerView::name).toList();
+    }
+
+    private static String container(StoredObject pod) {
+        return pod.metadata().annotations().getOrDefault(SnapshotHooks.CONTAINER, containerNames(pod).getFirst());
+    }
+
     private List<String> run(List<StoredObject> pods, String annotation) {
         List<String> failures = new ArrayList<>();
         for (StoredObject pod : pods) {
@@ -88,11 +127,8 @@ public final class PodCommands {
             if (text.isBlank()) {
                 continue;
             }
-            List<String> names = pod.asPod().spec().containers().stream()
-                    .map(ContainerView::name)
-                    .toList();
-            String container = pod.metadata().annotations().getOrDefault(CONTAINER, names.getFirst());
-            String failure = names.contains(container)
+            String container = container(pod);
+            String failure = containerNames(pod).contains(container)
                     ? containers
                             .run(pod.header().uid(), container, command(text), LIMIT)
                             .exceptionally(Failures::text)

@@ -11,6 +11,7 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.engine.memory.MemoryEntities;
 import dev.troupe.engine.memory.MemoryFeed;
+import dev.troupe.engine.pod.ExecRights;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.Era;
 import dev.troupe.protocol.feed.FeedFilter;
@@ -69,7 +70,7 @@ public final class InMemoryCluster implements ObjectClient, ChangeFeed {
     }
 
     private static Map<String, ResourceStrategy> availableStrategies() {
-        KindParts<ResourceStrategy> parts = new KindParts<>(ResourceStrategy.class);
+        KindParts<ResourceStrategy> parts = new KindParts<>(ResourceStrategy.class, ExecRights.ADMINISTRATORS);
         Map<String, ResourceStrategy> available = new HashMap<>();
         for (KindDefinition kind : Kinds.builtIn().all()) {
             try {

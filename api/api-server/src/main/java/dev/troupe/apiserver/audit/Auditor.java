@@ -2,6 +2,7 @@ package dev.troupe.apiserver.audit;
 
 import dev.troupe.admission.AuditAnnotations;
 import dev.troupe.api.Failures;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.audit.AuditSettings.Mode;
 import dev.troupe.authentication.Authenticator;
 import dev.troupe.authorization.HistoryPaths;
@@ -11,9 +12,11 @@ import dev.troupe.httpserver.AuditTrail;
 import dev.troupe.httpserver.RequestContext;
 import dev.troupe.httpserver.RequestInfo;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.node.WorkerPaths;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.protocol.pod.SnapshotHooks;
 import dev.troupe.rbac.RbacIndex;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +45,8 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
     private final Set<AuditedRequest> open = ConcurrentHashMap.newKeySet();
     /** The requests whose writes admission may annotate, by their own UserInfo objects. */
     private final Map<UserInfo, AuditedRequest> byCaller = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    private volatile ChangeFeed.@Nullable Subscription hookRuns;
 
     private Auditor(AuditPolicy policy, AuditLog log, boolean strict, AccessReason reasons, InstantSource clock) {
         this.policy = policy;
@@ -74,12 +79,15 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
                     "cannot open the audit log " + settings.logFile().toAbsolutePath() + ": " + Failures.text(e), e);
         }
         LOG.info("audit log in {}", settings.logFile());
-        return new Auditor(
+        Auditor auditor = new Auditor(
                 policy,
                 new AuditLog(file, settings.mode(), settings.bufferBytes(), new LostEvents(System::nanoTime)),
                 settings.mode() == Mode.BLOCKING_STRICT,
                 new AccessReason(fullAccessGroups, roles, feed),
                 clock);
+        FeedFilter hookRuns = FeedFilter.of(Resources.EVENTS).matching(event -> SnapshotHooks.isEvent(event.key()));
+        auditor.hookRuns = feed.subscribe(hookRuns, feed.head(), new AuditedHooks(auditor));
+        return auditor;
     }
 
     static RotatingFile openFile(AuditSettings settings, InstantSource clock) throws IOException {
@@ -151,6 +159,9 @@ public final class Auditor implements AuditAnnotations, AutoCloseable {
     /** Writes the last events of all requests; call this after the server has stopped. */
     @Override
     public void close() {
+        if (hookRuns instanceof ChangeFeed.Subscription subscription) {
+            subscription.close();
+        }
         List.copyOf(open).forEach(AuditedRequest::abandon);
         log.close();
     }

@@ -2,16 +2,19 @@ package dev.troupe.apiserver.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.codec.ProtobufEncoder;
 import dev.troupe.apiserver.FakeRuntime;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.audit.AuditSettings.Mode;
 import dev.troupe.apiserver.node.SpdyRuntime;
 import dev.troupe.apiserver.node.Upgrades;
+import dev.troupe.protocol.pod.SnapshotHooks;
 import dev.troupe.serviceaccount.SigningKeys;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.ManualClock;
@@ -30,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +181,27 @@ final class AuditTest {
 
     private static HttpRequest.BodyPublisher text(String body) {
         return BodyPublishers.ofString(body);
+    }
+
+    @Test
+    void aRunOfASnapshotHookIsLoggedAsAnExecOfItsNode() throws Exception {
+        ResourceKey pod = ResourceKey.parse("pods/default/db");
+        ObjectNode event = new SnapshotHooks.Run("worker", pod, "u", "42", "postgres", SnapshotHooks.BEFORE)
+                .event(Instant.now());
+        String id;
+        try (Audited audited = new Audited(Mode.BLOCKING, "rules: [{level: Metadata, resources: [{resources: [pods/exec]}]}]")) {
+            id = audited.server.cluster.create(event).header().uid();
+            await().until(() -> Files.readString(log()).contains(id));
+        }
+        assertThat(events(id)).singleElement().satisfies(entry -> assertThat(
+                        Stream.of("/user/username", "/verb", "/objectRef/subresource", "/requestURI", "/userAgent")
+                                .map(field -> entry.at(field).asText()))
+                .containsExactly(
+                        "system:node:worker",
+                        "create",
+                        "exec",
+                        NAMESPACE + "pods/db/exec?container=postgres&resourceVersion=42",
+                        SnapshotHooks.BEFORE));
     }
 
     @Test

@@ -100,6 +100,12 @@ public final class CheckFields {
         };
     }
 
+    /** How Events name a check. Many may read them, and a command line or a URL can contain a password. */
+    static String publicName(ChaosCheck check) {
+        boolean isGiven = !check.name().equals(name(check.subject()));
+        return isGiven ? '"' + check.name() + '"' : check.place();
+    }
+
     private static Duration usualTimeout(ChaosCheck.Subject subject) {
         return switch (subject) {
             case ChaosCheck.Url _ -> URL_TIMEOUT;

@@ -61,7 +61,7 @@ final class RunSpans {
             end(Objects.requireNonNull(breaches.remove(check)), breach.end().get());
             return;
         }
-        String text = "the check \"" + check.name() + "\" failed: " + breach.message();
+        String text = "the chaos check " + CheckFields.publicName(check) + " failed";
         List<ChaosSpan.Subject> subjects =
                 check.subject() instanceof ChaosCheck.Ready(WorkloadName workload) ? subjects(workload) : List.of();
         breaches.put(check, begin(ChaosSpan.Kind.CHECK, "check", text, subjects, breach.start()));

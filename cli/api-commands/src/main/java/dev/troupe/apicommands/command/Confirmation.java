@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 
 /** The question before a command changes what it has just described. */
-final class Confirmation {
+public final class Confirmation {
     private Confirmation() {}
 
     /** @throws IOException unless the user agrees */
-    static void require(String question) throws IOException {
+    public static void require(String question) throws IOException {
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new IOException("nothing was changed: there is no terminal to ask; add --yes to carry out this plan");

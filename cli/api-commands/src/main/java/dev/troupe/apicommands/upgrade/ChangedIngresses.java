@@ -40,6 +40,7 @@ public final class ChangedIngresses {
         List<String> closed = new ArrayList<>();
         List<String> obeyed = new ArrayList<>();
         List<String> certified = new ArrayList<>();
+        List<String> asking = new ArrayList<>();
         for (JsonNode stored : ingresses.path("items")) {
             if (ours.get(IngressClasses.className(stored)) instanceof JsonNode its) {
                 JsonNode ingress = IngressClasses.withDefaults(stored, its);
@@ -49,6 +50,7 @@ public final class ChangedIngresses {
                 if (IngressCertificates.asksCertManager(metadata)) {
                     certified.add("  " + metadata.namespace() + '/' + metadata.name());
                 }
+                annotations.nginx().authConsent().ifPresent(consent -> asking.add(start + consent.service()));
                 if (!annotations.guards().isEmpty()) {
                     closed.add(start + IngressProblems.closure(ingress));
                 } else if (!annotations.obeyed().isEmpty()) {
@@ -61,6 +63,10 @@ public final class ChangedIngresses {
                 closed,
                 "  A node with an older version may serve them to everybody. To keep one reachable, protect it in"
                         + " another way and remove these annotations.");
+        lines.addAll(paragraph(
+                "Ingresses that are closed unless the Service of their auth-url, in another namespace, allows them:",
+                asking,
+                "  List their namespaces in that Service's annotation " + IngressClasses.AUTH_NAMESPACES + '.'));
         lines.addAll(paragraph(
                 "Ingresses whose annotations of ingress-nginx take effect on each node that runs this version:",
                 obeyed,

@@ -217,8 +217,7 @@ public final class DefaultObjects {
                 .putObject("annotations")
                 .put(IngressClasses.NGINX + "ssl-redirect", "true")
                 .put(IngressClasses.NGINX + "hsts", "true")
-                .put(IngressClasses.NGINX + "proxy-body-size", "1m")
-                .put(IngressClasses.AUTH_NAMESPACES, "*");
+                .put(IngressClasses.NGINX + "proxy-body-size", "1m");
         return write(objects, feed, ResourceKey.clusterScoped(Resources.INGRESS_CLASSES, "nginx"), ingressClass, clock);
     }
 

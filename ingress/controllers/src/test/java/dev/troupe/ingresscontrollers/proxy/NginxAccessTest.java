@@ -3,12 +3,15 @@ package dev.troupe.ingresscontrollers.proxy;
 import static dev.troupe.ingresscontrollers.proxy.IngressCluster.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.ingresscontrollers.proxy.IngressCluster.Answer;
 import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.routes.ingress.IngressProblems;
 import io.vertx.core.MultiMap;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -178,10 +181,49 @@ final class NginxAccessTest {
     void aServiceOfAnotherNamespaceNeedsTheClassesConsent() {
         cluster.service("sso/login", login);
         cluster.serve("shop/a", "a / web", "auth-url=http://login.sso.svc/", IngressClasses.AUTH_NAMESPACES + "=*");
-        assertThat(cluster.get("http://a/", "Cookie", "200").body()).contains("does not list the namespace sso");
+        assertThat(cluster.get("http://a/", "Cookie", "200").body()).contains("does not list the namespace shop");
         cluster.ingressClass("troupe", IngressClasses.AUTH_NAMESPACES + "=bank, sso");
         cluster.settle();
         assertThat(code("http://a/", "Cookie", "200")).isEqualTo(200);
+    }
+
+    @Test
+    void aServiceOfAnotherNamespaceDecidesWhoMayAskIt() {
+        ResourceKey service = new ResourceKey(Resources.SERVICES, "sso", "login");
+        cluster.service("sso/login", login);
+        // Version 0.4.0 has created the class nginx like this.
+        cluster.ingressClass("troupe", IngressClasses.AUTH_NAMESPACES + "=*");
+        cluster.serve("shop/a", "a / web", "auth-url=http://login.sso.svc/");
+        JsonNode ingress = cluster.objects.existing(new ResourceKey(Resources.INGRESSES, "shop", "a")).view();
+        assertThat(code("http://a/", "Cookie", "200")).isEqualTo(403);
+        assertThat(asked).isEmpty();
+        assertThat(IngressProblems.of(ingress, "shop", cluster.objects))
+                .map(IngressProblems.Problem::message)
+                .containsExactly("this Ingress is closed: auth-url names the Service sso/login, whose annotation"
+                        + " troupe.dev/auth-namespaces does not list the namespace shop");
+
+        List<Integer> codes = new ArrayList<>();
+        for (String allowed : List.of("blog, shop", "blog, shopping", "*", "")) {
+            cluster.objects.edit(
+                    service, tree -> tree.withObject("/metadata/annotations").put(IngressClasses.AUTH_NAMESPACES, allowed));
+            cluster.settle();
+            int code = code("http://a/", "Cookie", "200");
+            assertThat(IngressProblems.of(ingress, "shop", cluster.objects)).hasSize(code == 200 ? 0 : 1);
+            codes.add(code);
+        }
+        assertThat(codes).containsExactly(200, 403, 200, 403);
+        assertThat(asked).hasSize(2);
+    }
+
+    @Test
+    void theClassesOwnAuthUrlNeedsNoConsentAndOpensNothingElse() {
+        cluster.service("sso/login", login);
+        cluster.ingressClass("troupe", IngressClasses.NGINX + "auth-url=http://login.sso.svc/");
+        cluster.serve("shop/a", "a / web");
+        cluster.serve("shop/b", "b / web", "auth-url=http://login.sso.svc/admin");
+        assertThat(List.of(code("http://a/", "Cookie", "200"), code("http://b/", "Cookie", "200")))
+                .containsExactly(200, 403);
+        assertThat(asked).hasSize(1);
     }
 
     @Test

@@ -77,6 +77,9 @@ final class AccessCheck {
     }
 
     private Future<Optional<Reply>> ask(Access.External external) {
+        if (external.consent() instanceof Access.Consent consent && !engine.backends.gives(consent)) {
+            return refuse(Reply.error(Reply.FORBIDDEN, consent.refusal()));
+        }
         HttpServerRequest request = incoming.request;
         String host = external.host().isEmpty() ? incoming.host : external.host();
         MultiMap headers = incoming.headers()

@@ -10,7 +10,10 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.defaults.AppArmorAnnotations;
 import dev.troupe.engine.ResourceStrategy;
 import dev.troupe.protocol.journal.DomainEvent;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.pod.ExclusivePods;
+import dev.troupe.protocol.pod.SnapshotHooks;
 import dev.troupe.protocol.time.DurationLimits;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +25,35 @@ public final class PodStrategy implements ResourceStrategy {
     private static final String EPHEMERAL = "ephemeralContainers";
     private static final String CLAIM_STATUSES = "resourceClaimStatuses";
     private static final long DEFAULT_GRACE_SECONDS = 30;
+
+    private final ExecRights execRights;
+
+    /** For a cluster without roles. */
+    public PodStrategy() {
+        this(ExecRights.ADMINISTRATORS);
+    }
+
+    private PodStrategy(ExecRights execRights) {
+        this.execRights = execRights;
+    }
+
+    public static PodStrategy of(ExecRights execRights) {
+        return new PodStrategy(execRights);
+    }
+
+    /** Whoever creates a pod chooses all of its commands anyway, so only a change of its hooks needs a further right. */
+    @Override
+    public void authorize(UserInfo caller, @Nullable StoredObject before, StoredObject next) {
+        if (before != null
+                && SnapshotHooks.runsOtherCommand(before.metadata(), next.metadata())
+                && !execRights.allow(caller, next.key())) {
+            throw ApiException.forbidden(
+                    next.key(),
+                    "user \"" + caller.user() + "\" cannot create resource \"pods/exec\", which is needed to set or change "
+                            + SnapshotHooks.BEFORE + ", " + SnapshotHooks.AFTER + " or " + SnapshotHooks.CONTAINER
+                            + " of an existing pod");
+        }
+    }
 
     @Override
     public void prepareCreate(ObjectNode pod, Instant now) {

@@ -33,6 +33,10 @@ public final class ChaosEvents {
     private static final String END = "troupe.dev/chaos-end";
     private static final String FAULT = "ChaosFault";
     private static final String CHECK = "ChaosCheckFailed";
+
+    /** Version 0.4.0 began so, and went on with a check's command line or URL, and its output. */
+    private static final String WITH_OUTPUT = "the check \"";
+
     private static final String NAMESPACE = "Namespace";
     private static final int MAX_MESSAGE = 1024;
     private static final DateTimeFormatter MICRO_TIME =
@@ -88,6 +92,22 @@ public final class ChaosEvents {
     /** Whether an object can be the Event of a span. */
     public static boolean mayBeSpan(ResourceKey key) {
         return key.resource().equals(Resources.EVENTS) && key.name().startsWith(ChaosSpan.RUN_PREFIX);
+    }
+
+    /** Whether an Event is about no object but its run, such as one about the database or a command's check. */
+    public static boolean isAboutRun(JsonNode event) {
+        JsonNode involved = event.path("involvedObject");
+        return Json.text(involved, "kind").equals(NAMESPACE)
+                && Json.text(involved, "name").startsWith(ChaosSpan.RUN_PREFIX);
+    }
+
+    /** The Event of a span, or a patch of it, without the command line, URL and output that version 0.4.0 has stored of a check. */
+    public static JsonNode withoutCheckOutput(JsonNode event) {
+        if (!Json.text(event, "message").startsWith(WITH_OUTPUT)) {
+            return event;
+        }
+        ObjectNode copy = event.deepCopy();
+        return copy.put("message", "a chaos check failed");
     }
 
     /** The span that a run has written in this row, with at most the one subject of this Event. */

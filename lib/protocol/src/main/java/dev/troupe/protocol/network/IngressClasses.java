@@ -10,9 +10,13 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Selects the Ingresses that Troupe serves, and the objects to which they refer. */
 public final class IngressClasses {
@@ -32,7 +36,10 @@ public final class IngressClasses {
     /** The prefix of ingress-nginx's annotations. On a class, they are defaults for its Ingresses. */
     public static final String NGINX = "nginx.ingress.kubernetes.io/";
 
-    /** On a class: the other namespaces whose Services its Ingresses may ask for authentication, or {@code *}. */
+    /**
+     * On a Service: the other namespaces whose Ingresses may ask it for authentication, or {@code *}. On a class: the namespaces
+     * whose Services all of its Ingresses may ask. There {@code *} means nothing, because older versions have set it by default.
+     */
     public static final String AUTH_NAMESPACES = "troupe.dev/auth-namespaces";
 
     /** On a Node: the ports at which its proxy serves Ingresses, such as {@code http=80,https=443}. */
@@ -42,6 +49,8 @@ public final class IngressClasses {
     public static final String CONFIGURED_PORTS = "troupe.dev/configured-ingress-ports";
 
     public static final String USUAL_PORTS = "http=80,https=443";
+
+    private static final Pattern SERVICE_URL = Pattern.compile("[^/]*//[^./]+\\.([^./]+)\\.svc");
 
     private IngressClasses() {}
 
@@ -92,7 +101,20 @@ public final class IngressClasses {
                 annotations.put(key, value);
             }
         });
+        // The administrator has chosen the class's own auth-url, so its Service need not agree.
+        Matcher service = SERVICE_URL.matcher(Json.text(annotations, NGINX + "auth-url").strip().toLowerCase(Locale.ROOT));
+        if (!ownAuth && service.lookingAt()) {
+            annotations.put(AUTH_NAMESPACES, service.group(1));
+        }
         return copy;
+    }
+
+    /** Returns the entries of an object's annotation {@link #AUTH_NAMESPACES}. */
+    public static List<String> authNamespaces(ObjectMetaView metadata) {
+        return Stream.of(metadata.annotation(AUTH_NAMESPACES).split(",", -1))
+                .map(String::strip)
+                .filter(entry -> !entry.isEmpty())
+                .toList();
     }
 
     /** Returns the Secrets that every node needs which serves this Ingress. */

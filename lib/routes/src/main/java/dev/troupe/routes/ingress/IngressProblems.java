@@ -8,6 +8,7 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.routes.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,17 +36,27 @@ public final class IngressProblems {
                     .toList();
         }
         List<Problem> all = new ArrayList<>();
-        all.addAll(ofAnnotations(IngressClasses.withDefaults(ingress, feed)));
+        JsonNode complete = IngressClasses.withDefaults(ingress, feed);
+        IngressAnnotations annotations = IngressAnnotations.of(complete);
+        annotations.nginx().authConsent()
+                .filter(consent -> !isGiven(consent, feed))
+                .ifPresent(consent -> all.add(new Problem(CLOSED, "this Ingress is closed: " + consent.refusal())));
+        all.addAll(ofAnnotations(complete, annotations));
         backends(ingress)
                 .forEach(backend -> missingBackend(backend, namespace, feed)
                         .ifPresent(why -> all.add(new Problem("BackendNotFound", why))));
         return all.stream().distinct().limit(MAX_PROBLEMS).toList();
     }
 
+    private static boolean isGiven(Access.Consent consent, ChangeFeed feed) {
+        return feed.find(ResourceKey.parse(Resources.SERVICES + '/' + consent.service()))
+                .filter(service -> consent.isGivenBy(IngressClasses.authNamespaces(service.metadata())))
+                .isPresent();
+    }
+
     /** Those that depend on no other object. The Ingress has the defaults of its class. */
-    private static List<Problem> ofAnnotations(JsonNode ingress) {
+    private static List<Problem> ofAnnotations(JsonNode ingress, IngressAnnotations annotations) {
         List<Problem> all = new ArrayList<>();
-        IngressAnnotations annotations = IngressAnnotations.of(ingress);
         if (!annotations.guards().isEmpty()) {
             all.add(new Problem(CLOSED, "this Ingress is closed: " + closure(ingress)));
         }

@@ -95,6 +95,7 @@ final class NginxAccess {
                 host,
                 port,
                 service,
+                consent(service),
                 new Template(target.matches("/.*|\\$(request_)?uri.*") ? target : '/' + target),
                 values.text("auth-method", "GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS", "a method", "GET"),
                 copied,
@@ -103,18 +104,24 @@ final class NginxAccess {
                 headers);
     }
 
-    private @Nullable ServiceBackendRef service(String host, int port) {
+    private static @Nullable ServiceBackendRef service(String host, int port) {
         Matcher name = SERVICE.matcher(host);
         if (!name.matches()) {
             return null;
         }
-        // The proxy connects as the node, which no network policy stops.
-        List<String> granted = NginxValues.items(metadata.annotation(IngressClasses.AUTH_NAMESPACES));
-        require(
-                name.group(2).equals(metadata.namespace()) || granted.contains("*") || granted.contains(name.group(2)),
-                "the annotation " + IngressClasses.AUTH_NAMESPACES + " of the IngressClass does not list the namespace "
-                        + name.group(2));
         return new ServiceBackendRef(name.group(2) + '/' + name.group(1), "", port);
+    }
+
+    /** The proxy connects as the node, which no network policy stops. So a Service of another namespace must agree. */
+    private Access.@Nullable Consent consent(@Nullable ServiceBackendRef service) {
+        if (service == null) {
+            return null;
+        }
+        String namespace = service.service().substring(0, service.service().indexOf('/'));
+        if (namespace.equals(metadata.namespace()) || IngressClasses.authNamespaces(metadata).contains(namespace)) {
+            return null;
+        }
+        return new Access.Consent(service.service(), metadata.namespace());
     }
 
     private static Template signIn(String url, String parameter) {

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -268,5 +269,10 @@ public final class NginxIngress {
             all.addAll(snippet.response);
         }
         return List.copyOf(all);
+    }
+
+    /** What the Service that {@code auth-url} names must agree to, if it is in another namespace. */
+    public Optional<Access.Consent> authConsent() {
+        return Optional.ofNullable(access).map(Access::external).map(Access.External::consent);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,14 @@ final class ProxyCopy {
                 metadata.add("labels");
                 tree.path("endpoints").forEach(ProxyCopy::reduceEndpoint);
             }
-            case Resources.SERVICES, Resources.NAMESPACES -> metadata.add("labels");
+            case Resources.SERVICES -> {
+                metadata.add("labels");
+                if (!IngressClasses.authNamespaces(original.metadata()).isEmpty()) {
+                    metadata.add("annotations");
+                    tree.withObject("/metadata/annotations").retain(IngressClasses.AUTH_NAMESPACES);
+                }
+            }
+            case Resources.NAMESPACES -> metadata.add("labels");
             default -> {}
         }
         Json.child(tree, "metadata").retain(metadata);

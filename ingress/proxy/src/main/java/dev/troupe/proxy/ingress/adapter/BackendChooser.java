@@ -6,6 +6,7 @@ import dev.troupe.httpproxy.RequestAccount;
 import dev.troupe.proxy.ingress.plan.BackendTable;
 import dev.troupe.proxy.ingress.plan.ClientAffinity;
 import dev.troupe.proxy.ingress.plan.ServiceTarget;
+import dev.troupe.routes.Access;
 import dev.troupe.routes.ServiceBackendRef;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -114,6 +115,11 @@ public final class BackendChooser {
     public boolean serves(ServiceBackendRef ref) {
         return !(table.target(ref) instanceof ServiceTarget.Pods pods
                 && pods.all().isEmpty());
+    }
+
+    /** Whether the Service exists and agrees. */
+    public boolean gives(Access.Consent consent) {
+        return table.gives(consent);
     }
 
     /** See {@link Wish#pod}. */

@@ -2,10 +2,13 @@ package dev.troupe.proxy.ingress.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.httpproxy.Backend;
+import dev.troupe.protocol.network.IngressClasses;
 import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.protocol.network.ReachableEndpoints;
 import dev.troupe.protocol.network.ServiceEndpoints;
+import dev.troupe.routes.Access;
 import dev.troupe.routes.ServiceBackendRef;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,9 +26,12 @@ public final class BackendTable {
 
     private final Map<String, Ports> services = new ConcurrentHashMap<>();
 
-    /** @param externalName empty unless the Service has this type */
+    /**
+     * @param externalName empty unless the Service has this type
+     * @param authNamespaces the other namespaces whose Ingresses may ask it for authentication
+     */
     private record Ports(
-            Map<String, ServiceTarget> byName, Map<Integer, ServiceTarget> byNumber, String externalName) {}
+            Map<String, ServiceTarget> byName, Map<Integer, ServiceTarget> byNumber, String externalName, List<String> authNamespaces) {}
 
     /**
      * Adds or updates a Service.
@@ -54,7 +60,7 @@ public final class BackendTable {
             byName.put(Json.text(port, "name"), target);
             byNumber.put(number, target);
         }
-        services.put(name, new Ports(byName, byNumber, external));
+        services.put(name, new Ports(byName, byNumber, external, IngressClasses.authNamespaces(ObjectMetaView.of(service))));
     }
 
     /** Those of the Service's first family, so that a pod counts once; without any, those of the other. */
@@ -90,6 +96,12 @@ public final class BackendTable {
 
     public void remove(String name) {
         services.remove(name);
+    }
+
+    /** Whether the Service exists and agrees. */
+    public boolean gives(Access.Consent consent) {
+        Ports ports = services.get(consent.service());
+        return ports != null && consent.isGivenBy(ports.authNamespaces());
     }
 
     /** The available ones; none if the Service, its port or ready pods are missing. */
