@@ -107,7 +107,11 @@ final class CopyingNodes implements AutoCloseable {
                     return answer;
                 });
         PodCommands commands = new PodCommands(
-                name, cluster, cluster, clock, (_, _, command, _) -> CompletableFuture.completedFuture(shell.apply(command.getLast())));
+                name,
+                cluster,
+                cluster,
+                clock,
+                (_, _, command, _) -> CompletableFuture.completedFuture(shell.apply(command.getLast())));
         NodeCopies.Parts parts = new NodeCopies.Parts(
                 name,
                 places,

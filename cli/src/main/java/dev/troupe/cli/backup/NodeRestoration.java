@@ -56,7 +56,8 @@ public final class NodeRestoration {
             }
         }
         // The database may be lost, and the backup of an earlier era.
-        Restoration.Options later = options.knowing(ExpectedJournal.eraStart(config)).asking(consentOrDelete(copy));
+        Restoration.Options later =
+                options.knowing(ExpectedJournal.eraStart(config)).asking(consentOrDelete(copy));
         Path newest = Download.newestBeside(backup);
         try (InputStream source = new BufferedInputStream(Files.newInputStream(backup))) {
             report(Restoration.run(settings, source, Files.exists(newest) ? later.withNewer(newest) : later), others);

@@ -16,7 +16,8 @@ public record ReturningAccess(boolean isAccepted, Consumer<String> say) implemen
     public static final String PREFIX = "gives access back: ";
 
     /** The description of the option {@code --yes}. */
-    public static final String HELP = "Does not ask before roles, bindings or credentials return that were removed later.";
+    public static final String HELP =
+            "Does not ask before roles, bindings or credentials return that were removed later.";
 
     @Override
     public void require(List<String> returning) throws IOException {

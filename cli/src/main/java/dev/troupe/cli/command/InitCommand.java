@@ -163,7 +163,9 @@ public final class InitCommand implements Callable<Integer> {
             description = "How long it is valid; 0 for ever (default: ${DEFAULT-VALUE}).")
     private String tokenLife = "24h0m0s";
 
-    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP + " Only with --from-backup.")
+    @Option(
+            names = {"-y", "--yes"},
+            description = ReturningAccess.HELP + " Only with --from-backup.")
     private boolean yes;
 
     @Option(

@@ -78,7 +78,9 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--force", description = "Permanently replaces the database's content.")
     private boolean force;
 
-    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP)
+    @Option(
+            names = {"-y", "--yes"},
+            description = ReturningAccess.HELP)
     private boolean yes;
 
     @Option(names = "--no-copy", description = "With --force on a node: does not save its journal first.")

@@ -36,7 +36,9 @@ public final class RestoreRunCommand implements Callable<Integer>, CommandRunner
     @Option(names = "--force", description = "Replaces the database's content.")
     private boolean force;
 
-    @Option(names = {"-y", "--yes"}, description = ReturningAccess.HELP)
+    @Option(
+            names = {"-y", "--yes"},
+            description = ReturningAccess.HELP)
     private boolean yes;
 
     @Option(names = "--at", description = "Restores the state at this time.")

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Restores a backup into the database of a stopped local cluster, or takes that back to an earlier moment. */
 public final class LocalRestoration {
     /** The lines for the user; the others are log messages. */
-    private static final Pattern RESULT =
-            Pattern.compile("the restoration needs |restored |not restored: |the journal before |" + ReturningAccess.PREFIX);
+    private static final Pattern RESULT = Pattern.compile(
+            "the restoration needs |restored |not restored: |the journal before |" + ReturningAccess.PREFIX);
 
     private final ClusterDirectory directory;
 

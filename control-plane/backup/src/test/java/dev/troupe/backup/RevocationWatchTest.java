@@ -30,12 +30,19 @@ class RevocationWatchTest {
         List<Long> noticed = new ArrayList<>();
         try (RevocationWatch watch = new RevocationWatch(cluster)) {
             watch.start(() -> noticed.add(watch.latest()));
-            cluster.edit(binding, tree -> tree.withArray("subjects").addObject().put("kind", "User").put("name", "bob"));
+            cluster.edit(
+                    binding,
+                    tree -> tree.withArray("subjects")
+                            .addObject()
+                            .put("kind", "User")
+                            .put("name", "bob"));
             cluster.delete(put("v1", "Secret", "password", ""));
             cluster.delete(put("v1", "ConfigMap", "settings", ""));
             assertThat(noticed).isEmpty();
 
-            long removal = cluster.edit(binding, tree -> tree.withArray("subjects").remove(0)).revision();
+            long removal = cluster.edit(
+                            binding, tree -> tree.withArray("subjects").remove(0))
+                    .revision();
             assertThat(noticed).containsExactly(removal);
             cluster.edit(role, tree -> tree.remove("rules"));
             cluster.delete(binding);

@@ -26,7 +26,8 @@ import java.util.TreeSet;
  */
 final class AccessState {
     /** Its uid tells clusters apart. */
-    private static final String IDENTITY = ResourceKey.clusterScoped(Resources.NAMESPACES, "kube-system").path();
+    private static final String IDENTITY =
+            ResourceKey.clusterScoped(Resources.NAMESPACES, "kube-system").path();
 
     /** The type of a Secret's row is its first byte, and is not encrypted. */
     private static final String LAST_ROWS = "SELECT DISTINCT ON (persistence_id) persistence_id, event_ser_manifest,"
@@ -93,14 +94,15 @@ final class AccessState {
     }
 
     private Optional<String> cluster() {
-        return Optional.ofNullable(objects.get(IDENTITY)).map(namespace -> namespace.header().uid());
+        return Optional.ofNullable(objects.get(IDENTITY))
+                .map(namespace -> namespace.header().uid());
     }
 
     /** A line for each role, binding and service account that gives more here than in a later state. */
     List<String> accessMissingIn(AccessState later) {
         List<String> lines = new ArrayList<>();
-        objects.forEach((id, object) ->
-                RevokedAccess.between(object, later.objects.get(id)).ifPresent(access -> lines.add(id + ": " + access)));
+        objects.forEach((id, object) -> RevokedAccess.between(object, later.objects.get(id))
+                .ifPresent(access -> lines.add(id + ": " + access)));
         return lines;
     }
 

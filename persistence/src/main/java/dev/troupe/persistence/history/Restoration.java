@@ -129,7 +129,8 @@ public final class Restoration {
      * @param copy receives a backup of the whole journal first
      * @param say is told first how much room it needs
      */
-    public static Restored rewind(PersistenceSettings settings, PointInTime moment, Path copy, Consumer<String> say, RestoreConsent consent)
+    public static Restored rewind(
+            PersistenceSettings settings, PointInTime moment, Path copy, Consumer<String> say, RestoreConsent consent)
             throws IOException, SQLException {
         return within(settings, database -> {
             RestorationRoom room = new RestorationRoom(settings, JournalSize.needed(database));

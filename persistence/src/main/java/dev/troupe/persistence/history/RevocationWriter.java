@@ -94,13 +94,15 @@ final class RevocationWriter {
     }
 
     /** A line for each of these Secrets that still exists in the restored journal, and has a token. */
-    static List<String> remainingTokens(Connection connection, RowCipher cipher, List<String> secrets) throws SQLException {
+    static List<String> remainingTokens(Connection connection, RowCipher cipher, List<String> secrets)
+            throws SQLException {
         RevocationWriter writer = new RevocationWriter(connection, cipher);
         List<String> lines = new ArrayList<>();
         for (String path : secrets) {
             ResourceKey key = ResourceKey.parse(path);
             LastRow last = writer.last(key);
-            if (last.exists() && RevokedAccess.isToken(writer.decrypted(key, last).object())) {
+            if (last.exists()
+                    && RevokedAccess.isToken(writer.decrypted(key, last).object())) {
                 lines.add(path + ": its token");
             }
         }

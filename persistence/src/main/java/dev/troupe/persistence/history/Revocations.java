@@ -1,6 +1,7 @@
 package dev.troupe.persistence.history;
 
 import static dev.troupe.persistence.journal.Continuity.ERA;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;

@@ -135,7 +135,9 @@ class ITRestoredRevocations {
         DatabaseAddress own = TestDatabase.create();
         Path older = backUpAccess(own, folder);
         forgetSecrets(own);
-        assertThat(restore(own, older, new Restoration.Options(Map.of(), true, null)).revoked()).hasSize(2);
+        assertThat(restore(own, older, new Restoration.Options(Map.of(), true, null))
+                        .revoked())
+                .hasSize(2);
         assertThat(existing(own)).containsExactly(BINDING, ACCOUNT);
 
         // In a later era, a restoration may have removed them. So they return, but not unasked.
@@ -185,7 +187,8 @@ class ITRestoredRevocations {
         Restoration.within(PersistenceSettings.from(TestSystem.local(address)), database -> {
             try (Connection connection = database.dedicated();
                     Statement statement = connection.createStatement()) {
-                return statement.executeUpdate("DELETE FROM event_journal WHERE starts_with(persistence_id, 'secrets/')");
+                return statement.executeUpdate(
+                        "DELETE FROM event_journal WHERE starts_with(persistence_id, 'secrets/')");
             }
         });
     }

@@ -39,7 +39,9 @@ class RbacExecRightsTest {
                  "roleRef": {"kind": "Role", "name": "exec"}, "subjects": [{"kind": "User", "name": "alice"}]}"""));
         cluster.use(Resources.PODS, PodStrategy.of(new RbacExecRights(new RbacIndex(cluster))));
         ObjectNode pod = Builders.pod("shop", "db").tree();
-        pod.withObject("/metadata/annotations").put(SnapshotHooks.BEFORE, "sync").put("note", "other");
+        pod.withObject("/metadata/annotations")
+                .put(SnapshotHooks.BEFORE, "sync")
+                .put("note", "other");
         write(new WriteRequest.Create(POD, pod, as("bob")));
     }
 

@@ -97,17 +97,26 @@ public final class PodCommands {
     /** Writes the Events from which the audit log learns of the runs. No command runs without its Event. */
     private void record(List<StoredObject> pods, String annotation) throws IOException {
         for (StoredObject pod : pods) {
-            if (pod.metadata().annotation(annotation).isBlank() || !containerNames(pod).contains(container(pod))) {
+            if (pod.metadata().annotation(annotation).isBlank()
+                    || !containerNames(pod).contains(container(pod))) {
                 continue;
             }
-            ObjectNode event = SnapshotHooks.Run.of(node, pod, container(pod), annotation).event(clock.instant());
-            ResourceKey key = new ResourceKey(Resources.EVENTS, pod.key().namespace(), ObjectMetaView.of(event).name());
+            ObjectNode event =
+                    SnapshotHooks.Run.of(node, pod, container(pod), annotation).event(clock.instant());
+            ResourceKey key = new ResourceKey(
+                    Resources.EVENTS,
+                    pod.key().namespace(),
+                    ObjectMetaView.of(event).name());
             WriteOptions options = WriteOptions.internal("node-agent", clock.instant());
             try {
-                objects.write(new WriteRequest.Create(key, event, options)).toCompletableFuture().join();
+                objects.write(new WriteRequest.Create(key, event, options))
+                        .toCompletableFuture()
+                        .join();
             } catch (CompletionException e) {
-                throw new IOException("the command " + annotation + " of the pod " + pod.key().name()
-                        + " was not run, because its event cannot be recorded: " + Failures.text(e), e);
+                throw new IOException(
+                        "the command " + annotation + " of the pod " + pod.key().name()
+                                + " was not run, because its event cannot be recorded: " + Failures.text(e),
+                        e);
             }
         }
     }
@@ -117,7 +126,9 @@ public final class PodCommands {
     }
 
     private static String container(StoredObject pod) {
-        return pod.metadata().annotations().getOrDefault(SnapshotHooks.CONTAINER, containerNames(pod).getFirst());
+        return pod.metadata()
+                .annotations()
+                .getOrDefault(SnapshotHooks.CONTAINER, containerNames(pod).getFirst());
     }
 
     private List<String> run(List<StoredObject> pods, String annotation) {

@@ -31,7 +31,9 @@ class PodCommandsTest {
 
     private static ObjectNode podWithHooks() {
         ObjectNode pod = Builders.pod("shop", "db").onNode("a").tree();
-        pod.withObject("/metadata/annotations").put(SnapshotHooks.BEFORE, "freeze").put(SnapshotHooks.AFTER, "thaw");
+        pod.withObject("/metadata/annotations")
+                .put(SnapshotHooks.BEFORE, "freeze")
+                .put(SnapshotHooks.AFTER, "thaw");
         return pod;
     }
 
@@ -40,13 +42,15 @@ class PodCommandsTest {
         commands.begin(Set.of(pod.header().uid())).close();
         assertThat(ran).containsExactly("freeze", "thaw");
         String container = pod.asPod().spec().containers().getFirst().name();
-        List<StoredObject> events = cluster.list(FeedFilter.of(Resources.EVENTS)).objects();
+        List<StoredObject> events =
+                cluster.list(FeedFilter.of(Resources.EVENTS)).objects();
         assertThat(events)
                 .map(SnapshotHooks.Run::read)
                 .containsExactlyInAnyOrder(
                         SnapshotHooks.Run.of("a", pod, container, SnapshotHooks.BEFORE),
                         SnapshotHooks.Run.of("a", pod, container, SnapshotHooks.AFTER));
-        assertThat(events).allSatisfy(event -> assertThat(event.view().toString()).doesNotContain("freeze", "thaw"));
+        assertThat(events)
+                .allSatisfy(event -> assertThat(event.view().toString()).doesNotContain("freeze", "thaw"));
     }
 
     @Test

@@ -186,22 +186,29 @@ final class AuditTest {
     @Test
     void aRunOfASnapshotHookIsLoggedAsAnExecOfItsNode() throws Exception {
         ResourceKey pod = ResourceKey.parse("pods/default/db");
-        ObjectNode event = new SnapshotHooks.Run("worker", pod, "u", "42", "postgres", SnapshotHooks.BEFORE)
-                .event(Instant.now());
+        ObjectNode event =
+                new SnapshotHooks.Run("worker", pod, "u", "42", "postgres", SnapshotHooks.BEFORE).event(Instant.now());
         String id;
-        try (Audited audited = new Audited(Mode.BLOCKING, "rules: [{level: Metadata, resources: [{resources: [pods/exec]}]}]")) {
+        try (Audited audited =
+                new Audited(Mode.BLOCKING, "rules: [{level: Metadata, resources: [{resources: [pods/exec]}]}]")) {
             id = audited.server.cluster.create(event).header().uid();
             await().until(() -> Files.readString(log()).contains(id));
         }
-        assertThat(events(id)).singleElement().satisfies(entry -> assertThat(
-                        Stream.of("/user/username", "/verb", "/objectRef/subresource", "/requestURI", "/userAgent")
+        assertThat(events(id))
+                .singleElement()
+                .satisfies(entry -> assertThat(Stream.of(
+                                        "/user/username",
+                                        "/verb",
+                                        "/objectRef/subresource",
+                                        "/requestURI",
+                                        "/userAgent")
                                 .map(field -> entry.at(field).asText()))
-                .containsExactly(
-                        "system:node:worker",
-                        "create",
-                        "exec",
-                        NAMESPACE + "pods/db/exec?container=postgres&resourceVersion=42",
-                        SnapshotHooks.BEFORE));
+                        .containsExactly(
+                                "system:node:worker",
+                                "create",
+                                "exec",
+                                NAMESPACE + "pods/db/exec?container=postgres&resourceVersion=42",
+                                SnapshotHooks.BEFORE));
     }
 
     @Test

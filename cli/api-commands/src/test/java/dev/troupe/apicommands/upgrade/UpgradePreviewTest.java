@@ -210,5 +210,7 @@ class UpgradePreviewTest {
         String obeyed =
                 ingress.formatted("upstream-vhost", "troupe").replace("nginx.org", "nginx.ingress.kubernetes.io");
         assertThat(ChangedIngresses.lines(classes, Json.read(obeyed))).contains("  shop/admin: upstream-vhost");
+        String asking = obeyed.replace("upstream-vhost\":\"x", "auth-url\":\"http://login.sso.svc/");
+        assertThat(ChangedIngresses.lines(classes, Json.read(asking))).contains("  shop/admin: sso/login");
     }
 }

@@ -208,7 +208,7 @@ final class IngressCluster implements AutoCloseable {
     /** Waits until the proxy has seen all changes, which reach it in their order. */
     void settle() {
         String host = "change-" + ++changes + ".example";
-        objects.put(ingress("marker/marker", host + " / none"));
+        objects.put(ingress("marker/marker", host + " / none", "enable-global-auth=false"));
         await().atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(10))

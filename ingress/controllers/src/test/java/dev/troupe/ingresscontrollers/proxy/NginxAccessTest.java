@@ -194,7 +194,9 @@ final class NginxAccessTest {
         // Version 0.4.0 has created the class nginx like this.
         cluster.ingressClass("troupe", IngressClasses.AUTH_NAMESPACES + "=*");
         cluster.serve("shop/a", "a / web", "auth-url=http://login.sso.svc/");
-        JsonNode ingress = cluster.objects.existing(new ResourceKey(Resources.INGRESSES, "shop", "a")).view();
+        JsonNode ingress = cluster.objects
+                .existing(new ResourceKey(Resources.INGRESSES, "shop", "a"))
+                .view();
         assertThat(code("http://a/", "Cookie", "200")).isEqualTo(403);
         assertThat(asked).isEmpty();
         assertThat(IngressProblems.of(ingress, "shop", cluster.objects))
@@ -205,7 +207,8 @@ final class NginxAccessTest {
         List<Integer> codes = new ArrayList<>();
         for (String allowed : List.of("blog, shop", "blog, shopping", "*", "")) {
             cluster.objects.edit(
-                    service, tree -> tree.withObject("/metadata/annotations").put(IngressClasses.AUTH_NAMESPACES, allowed));
+                    service,
+                    tree -> tree.withObject("/metadata/annotations").put(IngressClasses.AUTH_NAMESPACES, allowed));
             cluster.settle();
             int code = code("http://a/", "Cookie", "200");
             assertThat(IngressProblems.of(ingress, "shop", cluster.objects)).hasSize(code == 200 ? 0 : 1);

@@ -49,7 +49,8 @@ public final class PodStrategy implements ResourceStrategy {
                 && !execRights.allow(caller, next.key())) {
             throw ApiException.forbidden(
                     next.key(),
-                    "user \"" + caller.user() + "\" cannot create resource \"pods/exec\", which is needed to set or change "
+                    "user \"" + caller.user()
+                            + "\" cannot create resource \"pods/exec\", which is needed to set or change "
                             + SnapshotHooks.BEFORE + ", " + SnapshotHooks.AFTER + " or " + SnapshotHooks.CONTAINER
                             + " of an existing pod");
         }

@@ -102,7 +102,8 @@ public final class IngressClasses {
             }
         });
         // The administrator has chosen the class's own auth-url, so its Service need not agree.
-        Matcher service = SERVICE_URL.matcher(Json.text(annotations, NGINX + "auth-url").strip().toLowerCase(Locale.ROOT));
+        Matcher service = SERVICE_URL.matcher(
+                Json.text(annotations, NGINX + "auth-url").strip().toLowerCase(Locale.ROOT));
         if (!ownAuth && service.lookingAt()) {
             annotations.put(AUTH_NAMESPACES, service.group(1));
         }

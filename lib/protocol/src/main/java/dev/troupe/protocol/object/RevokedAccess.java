@@ -39,7 +39,8 @@ public final class RevokedAccess {
 
     /** Whether the deletion of a Secret revokes the token of a service account, or one for joining. */
     public static boolean isToken(StoredObject secret) {
-        return TroupeState.isJoinToken(secret.key()) || Json.text(secret.view(), "type").equals(ACCOUNT_TOKEN);
+        return TroupeState.isJoinToken(secret.key())
+                || Json.text(secret.view(), "type").equals(ACCOUNT_TOKEN);
     }
 
     private static Optional<String> subjects(JsonNode earlier, JsonNode later) {
@@ -49,7 +50,8 @@ public final class RevokedAccess {
         if (removed.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(name(role) + " for " + removed.stream().map(RevokedAccess::name).collect(Collectors.joining(", ")));
+        return Optional.of(
+                name(role) + " for " + removed.stream().map(RevokedAccess::name).collect(Collectors.joining(", ")));
     }
 
     private static String name(JsonNode reference) {
@@ -65,11 +67,14 @@ public final class RevokedAccess {
 
     /** A token names the uid of its account. */
     private static Optional<String> tokens(StoredObject earlier, @Nullable StoredObject later) {
-        boolean remains = later != null && later.header().uid().equals(earlier.header().uid());
+        boolean remains =
+                later != null && later.header().uid().equals(earlier.header().uid());
         return remains ? Optional.empty() : Optional.of("its tokens that have not expired");
     }
 
     private static List<JsonNode> missing(JsonNode earlier, JsonNode later) {
-        return earlier.valueStream().filter(item -> later.valueStream().noneMatch(item::equals)).toList();
+        return earlier.valueStream()
+                .filter(item -> later.valueStream().noneMatch(item::equals))
+                .toList();
     }
 }

@@ -38,7 +38,8 @@ public final class SnapshotHooks {
     }
 
     private static boolean isMoved(ObjectMetaView before, ObjectMetaView after) {
-        return !Objects.equals(before.annotations().get(CONTAINER), after.annotations().get(CONTAINER));
+        return !Objects.equals(
+                before.annotations().get(CONTAINER), after.annotations().get(CONTAINER));
     }
 
     /** Whether an object is the Event of a run. */
@@ -72,7 +73,9 @@ public final class SnapshotHooks {
         /** A new Event about the pod. */
         public ObjectNode event(Instant now) {
             ObjectNode event = Json.object().put("apiVersion", "v1").put("kind", "Event");
-            event.putObject("metadata").put("name", EVENT_PREFIX + UUID.randomUUID()).put("namespace", pod.namespace());
+            event.putObject("metadata")
+                    .put("name", EVENT_PREFIX + UUID.randomUUID())
+                    .put("namespace", pod.namespace());
             event.putObject("involvedObject")
                     .put("apiVersion", "v1")
                     .put("kind", "Pod")

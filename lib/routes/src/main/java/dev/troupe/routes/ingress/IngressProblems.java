@@ -38,7 +38,9 @@ public final class IngressProblems {
         List<Problem> all = new ArrayList<>();
         JsonNode complete = IngressClasses.withDefaults(ingress, feed);
         IngressAnnotations annotations = IngressAnnotations.of(complete);
-        annotations.nginx().authConsent()
+        annotations
+                .nginx()
+                .authConsent()
                 .filter(consent -> !isGiven(consent, feed))
                 .ifPresent(consent -> all.add(new Problem(CLOSED, "this Ingress is closed: " + consent.refusal())));
         all.addAll(ofAnnotations(complete, annotations));

@@ -118,7 +118,8 @@ final class NginxAccess {
             return null;
         }
         String namespace = service.service().substring(0, service.service().indexOf('/'));
-        if (namespace.equals(metadata.namespace()) || IngressClasses.authNamespaces(metadata).contains(namespace)) {
+        if (namespace.equals(metadata.namespace())
+                || IngressClasses.authNamespaces(metadata).contains(namespace)) {
             return null;
         }
         return new Access.Consent(service.service(), metadata.namespace());

@@ -31,7 +31,10 @@ public final class BackendTable {
      * @param authNamespaces the other namespaces whose Ingresses may ask it for authentication
      */
     private record Ports(
-            Map<String, ServiceTarget> byName, Map<Integer, ServiceTarget> byNumber, String externalName, List<String> authNamespaces) {}
+            Map<String, ServiceTarget> byName,
+            Map<Integer, ServiceTarget> byNumber,
+            String externalName,
+            List<String> authNamespaces) {}
 
     /**
      * Adds or updates a Service.
@@ -60,7 +63,8 @@ public final class BackendTable {
             byName.put(Json.text(port, "name"), target);
             byNumber.put(number, target);
         }
-        services.put(name, new Ports(byName, byNumber, external, IngressClasses.authNamespaces(ObjectMetaView.of(service))));
+        services.put(
+                name, new Ports(byName, byNumber, external, IngressClasses.authNamespaces(ObjectMetaView.of(service))));
     }
 
     /** Those of the Service's first family, so that a pod counts once; without any, those of the other. */
