@@ -8,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.network.IngressClasses;
+import dev.troupe.routes.Access;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,6 @@ final class IngressAnnotationsTest {
                 "~auth-type=digest",
                 "~auth-url=https://$http_x_login/",
                 "~auth-url=https://login.example/$ssl_client_cert",
-                "~auth-url=http://login.sso.svc",
                 "~auth-url=https://login.example&~auth-snippet=proxy_set_header A b; return 200;",
                 "~auth-url=https://$host/&~auth-snippet=proxy_set_header Host other;",
                 "~auth-url=https://login.example&~auth-snippet=proxy_hide_header X-User;",
@@ -105,6 +105,13 @@ final class IngressAnnotationsTest {
     void leavesNothingUnobeyed(String annotations) {
         assertThat(of(annotations).guards()).isEmpty();
         assertThat(of(annotations).ignored()).isEmpty();
+    }
+
+    @Test
+    void onlyAServiceOfAnotherNamespaceMustConsent() {
+        assertThat(of("~auth-url=http://login.sso.svc").nginx().authConsent())
+                .contains(new Access.Consent("sso/login", "shop"));
+        assertThat(of("~auth-url=http://login.shop.svc").nginx().authConsent()).isEmpty();
     }
 
     @Test
