@@ -50,6 +50,12 @@ final class DocumentPosition {
 
     /** The full path of a field at this position: {@code spec.containers[0].image}. */
     String path(String field) {
+        String parent = path();
+        return parent.isEmpty() ? field : parent + '.' + field;
+    }
+
+    /** The full path of this position. Empty at the root. */
+    String path() {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < depth; i++) {
             Object step = steps[i];
@@ -60,8 +66,7 @@ final class DocumentPosition {
                 out.append(step instanceof FieldSchema known ? known.fieldName() : step);
             }
         }
-        separate(out);
-        return out.append(field).toString();
+        return out.toString();
     }
 
     /** Only the struct fields, as in Go's type errors: {@code spec.containers.image}. Empty at the root. */

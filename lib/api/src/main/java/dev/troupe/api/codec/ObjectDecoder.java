@@ -12,6 +12,7 @@ import dev.troupe.api.apply.ConfigCheck;
 import dev.troupe.api.schema.Schemas;
 import dev.troupe.api.schema.TypeSchema;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,10 @@ public final class ObjectDecoder {
                         new Reading(new DecodingErrors(), keepZeros),
                         body);
             }
-            throw unrecognised(type, "error converting YAML to JSON: " + e.text(), body);
+            String exact = YamlDocuments.cause(e, new String(body, StandardCharsets.UTF_8));
+            throw badRequest(
+                    unrecognised(type, "error converting YAML to JSON: " + e.text(), body).text(),
+                    List.of(new ApiException.Cause("FieldValueInvalid", exact, "")));
         }
         DecodingErrors problems = new DecodingErrors();
         if (!document.duplicates().isEmpty()) {
@@ -160,7 +164,10 @@ public final class ObjectDecoder {
             }
         } catch (DecodingException e) {
             TypeMeta meta = metaOf(source, type, body);
-            throw ApiException.badRequest(meta.fits(type) ? meta.handled(type) + e.text() : meta.misfit(type, schemas));
+            if (!meta.fits(type)) {
+                throw ApiException.badRequest(meta.misfit(type, schemas));
+            }
+            throw badRequest(meta.handled(type) + e.text(), e.causes());
         } catch (IOException e) {
             throw unrecognised(type, syntax(e, body), body);
         }
@@ -243,6 +250,11 @@ public final class ObjectDecoder {
         } catch (IOException e) {
             return UNRECOGNISED + "the text is not UTF-8";
         }
+    }
+
+    /** The message is that of Kubernetes. The causes add the line or the field, for clients that show them to people. */
+    private static ApiException badRequest(String message, List<ApiException.Cause> causes) {
+        return new ApiException(400, "BadRequest", message, "", "", "", causes, 0);
     }
 
     static ApiException unrecognised(TypeSchema type, String why, byte[] body) {

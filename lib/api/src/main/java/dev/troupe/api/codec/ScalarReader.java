@@ -138,7 +138,8 @@ final class ScalarReader {
         try {
             return TextNode.valueOf(Quantity.canonical(text));
         } catch (IllegalArgumentException e) {
-            throw new DecodingException(e.getMessage() == null ? Quantity.FORMAT_ERROR : e.getMessage());
+            throw new DecodingException(e.getMessage() == null ? Quantity.FORMAT_ERROR : e.getMessage())
+                    .at(place.path(), '"' + text + "\" is not a quantity, such as 500m, 2, 1G or 1Gi");
         }
     }
 
@@ -147,7 +148,11 @@ final class ScalarReader {
             throw new DecodingException(DecodingErrors.wrongType(place, tokenName(), "string"));
         }
         boolean micro = field.type() == Type.MICRO_TIME;
-        return TextNode.valueOf(GoTime.canonical(in.getText(), micro));
+        try {
+            return TextNode.valueOf(GoTime.canonical(in.getText(), micro));
+        } catch (DecodingException e) {
+            throw e.at(place.path(), e.text());
+        }
     }
 
     private JsonNode intOrString(JsonToken token) throws IOException, DecodingException {

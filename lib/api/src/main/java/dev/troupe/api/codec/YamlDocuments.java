@@ -94,7 +94,7 @@ public final class YamlDocuments {
         return document;
     }
 
-    /** The first document of a request's body; empty if the API server refuses it. */
+    /** The document of a request's body; empty if the API server refuses it. */
     public static Optional<JsonNode> ofRequest(byte[] body) {
         try {
             return Optional.of(YamlTree.read(body).root());
@@ -184,7 +184,8 @@ public final class YamlDocuments {
         return "";
     }
 
-    private static String cause(DecodingException e, String text) {
+    /** An error with its exact line, without the prefixes of Go. */
+    static String cause(DecodingException e, String text) {
         if (e.line() == DecodingException.IN_MESSAGE) {
             return e.text();
         }

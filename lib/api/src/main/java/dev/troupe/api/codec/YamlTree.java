@@ -79,11 +79,32 @@ final class YamlTree {
         void accept(T source) throws DecodingException;
     }
 
-    /** Reads the first document; without one, the root is missing. */
+    /**
+     * Reads the only document of a request; without one, the root is missing. Empty documents do not count. Kubernetes ignores
+     * all after the first, and so confirms a write of which it has dropped a part.
+     */
     static Document read(byte[] body) throws DecodingException {
-        List<Document> first = new ArrayList<>();
-        parse(YamlText.of(body), Dialect.KUBERNETES, tree -> first.add(tree.document()));
-        return first.getFirst();
+        List<Document> only = new ArrayList<>();
+        parse(YamlText.of(body), Dialect.KUBERNETES, tree -> only.add(tree.onlyDocument()));
+        return only.getFirst();
+    }
+
+    private Document onlyDocument() throws DecodingException {
+        Document document = document();
+        while (document.root().isNull()) {
+            events.getEvent();
+            document = document();
+        }
+        while (events.checkEvent(Event.ID.DocumentEnd)) {
+            events.getEvent();
+            int line = events.peekEvent().getStartMark().getLine() + 1;
+            JsonNode next = document().root();
+            if (!next.isNull() && !next.isMissingNode()) {
+                throw new DecodingException(
+                        "yaml: line " + line + ": a second document begins, but a request has only one object", line);
+            }
+        }
+        return document;
     }
 
     /** Passes on every document. */

@@ -50,6 +50,43 @@ class YamlDecodingTest {
                 [{"image":"kuard:1","name":"kuard","ports":[{"containerPort":8080,"protocol":"TCP"}]}]}}"""));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"---\nkind: Service\n", "--- {kind: Service}", "---\n    image: cut\n"})
+    void refusesASecondDocument(String rest) {
+        assertThat(refusal("kind: Pod\nmetadata: {name: a}\n" + rest))
+                .contains("yaml: line 3: a second document begins, but a request has only one object");
+    }
+
+    @Test
+    void emptyDocumentsDoNotCount() {
+        String body = "---\n# first\n---\nmetadata: {name: a}\n---\n# last\n---\n";
+        assertThat(decode(body, FieldValidation.STRICT).object().at("/metadata/name").asText()).isEqualTo("a");
+    }
+
+    private ApiException.Cause cause(String body) {
+        return catchThrowableOfType(ApiException.class, () -> decode(body, FieldValidation.STRICT))
+                .causes()
+                .getFirst();
+    }
+
+    @Test
+    void theCauseOfASyntaxErrorHasItsLine() {
+        assertThat(cause("kind: Pod\nspec:\n  nodeName: a\n hostname: b\n").message())
+                .isEqualTo("line 4: did not find expected key");
+    }
+
+    @Test
+    void theCauseOfAnInvalidQuantityHasItsFieldAndValue() {
+        ApiException.Cause cause = cause("spec: {containers: [{}, {resources: {limits: {memory: 1GB}}}]}");
+        assertThat(cause.field()).isEqualTo("spec.containers[1].resources.limits.memory");
+        assertThat(cause.message()).isEqualTo("\"1GB\" is not a quantity, such as 500m, 2, 1G or 1Gi");
+    }
+
+    @Test
+    void theCauseOfAnInvalidTimeHasItsField() {
+        assertThat(cause("status: {startTime: today}").field()).isEqualTo("status.startTime");
+    }
+
     @Test
     void refusesTabsInGoWords() {
         assertThat(refusal("apiVersion: v1\nkind: Pod\nspec:\n\tcontainers: []\n"))
