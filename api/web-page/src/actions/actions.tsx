@@ -4,12 +4,12 @@ import { kindKey } from "../api/discovery";
 import type { ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { UndoButton } from "../time/undo";
-import { Cordon, Delete, type DialogProps, Restart, Scale, Uncordon } from "./dialogs";
+import { Cordon, Delete, type DialogProps, Restart, Resume, Scale, Uncordon } from "./dialogs";
 import { Drain } from "./drain-dialog";
 import { type ActionName, offered } from "./offered";
 import "./actions.css";
 
-const DIALOGS: Record<ActionName, ComponentType<DialogProps>> = { Scale, Restart, Cordon, Uncordon, Drain, Delete };
+const DIALOGS: Record<ActionName, ComponentType<DialogProps>> = { Scale, Restart, Resume, Cordon, Uncordon, Drain, Delete };
 
 /** The buttons that change an object. Each asks first. */
 export default function Actions(props: ObjectProps) {

@@ -1,8 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
-import { kindKey, pathOf } from "../api/discovery";
+import { kindByKey, kindKey, pathOf } from "../api/discovery";
 import { type ObjectProps, title } from "../api/objects";
+import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { Confirm } from "./confirm";
+import { autoscalerOf, restartOutlook, scaleOutlook } from "./outlook";
 
 export interface DialogProps extends ObjectProps {
   close: (isDone: boolean) => void;
@@ -13,7 +15,10 @@ const named = ({ kind, object }: ObjectProps) => `${kind.kind} ${title(object)}`
 const controller = ({ object }: ObjectProps) => object.metadata.ownerReferences?.find((owner) => owner.controller);
 
 export function Scale(props: DialogProps) {
-  const { now } = useCluster();
+  const { now, kinds } = useCluster();
+  const { namespace } = props.object.metadata;
+  const autoscalerKind = kindByKey(kinds, "horizontalpodautoscalers.autoscaling");
+  const autoscalers = useList(autoscalerKind, { namespace });
   const scale = `${path(props)}/scale`;
   const [present, setPresent] = useState(props.object.spec?.replicas);
   const [typed, setTyped] = useState<string | null>(null);
@@ -27,8 +32,11 @@ export function Scale(props: DialogProps) {
   const wanted = typed ?? `${present ?? ""}`;
   const owner = controller(props);
   const act = () => now.patch(scale, { spec: { replicas: Number(wanted) } });
+  const outlook = scaleOutlook(Number(wanted), autoscalerOf(props, autoscalers.objects));
+  const isUnknown = autoscalers.forbidden || autoscalers.problem !== "";
+  const isReady = outlook.isPossible && (autoscalers.loaded || isUnknown || autoscalerKind === undefined);
   return (
-    <Confirm title={`Scale ${named(props)}`} verb="Scale" act={act} close={props.close}>
+    <Confirm title={`Scale ${named(props)}`} verb="Scale" isReady={isReady} act={act} close={props.close}>
       <label>
         Replicas{" "}
         <input type="number" min={0} max={2 ** 31 - 1} required value={wanted} onInput={(e) => setTyped(e.currentTarget.value)} />
@@ -36,8 +44,10 @@ export function Scale(props: DialogProps) {
       <p class="muted">
         {present !== undefined && `It asks for ${present} now. `}
         {wanted === "0" && "All of its pods will stop. "}
-        {owner && `${owner.kind} ${owner.name} controls it, and may set the number back.`}
+        {owner && `${owner.kind} ${owner.name} controls it, and may set the number back. `}
+        {isUnknown && "The page cannot read whether an autoscaler will set the number back."}
       </p>
+      <p role="status">{outlook.text}</p>
     </Confirm>
   );
 }
@@ -48,10 +58,20 @@ export function Restart(props: DialogProps) {
     const annotations = { "kubectl.kubernetes.io/restartedAt": new Date().toISOString().replace(/\.\d+/, "") };
     return now.patch(path(props), { spec: { template: { metadata: { annotations } } } });
   };
-  const isPaused = props.object.spec?.paused === true;
+  const outlook = restartOutlook(props.object.spec);
   return (
-    <Confirm title={`Restart ${named(props)}?`} verb="Restart" isReady={!isPaused} act={act} close={props.close}>
-      <p>{isPaused ? "Its rollout is paused. Resume it first." : "New pods replace all of its pods, by its update strategy."}</p>
+    <Confirm title={`Restart ${named(props)}?`} verb="Restart" isReady={outlook.isPossible} act={act} close={props.close}>
+      <p>{outlook.text}</p>
+    </Confirm>
+  );
+}
+
+export function Resume(props: DialogProps) {
+  const { now } = useCluster();
+  const act = () => now.patch(path(props), { spec: { paused: null } });
+  return (
+    <Confirm title={`Resume ${named(props)}?`} verb="Resume" act={act} close={props.close}>
+      <p>Its rollout continues, with all changes that were made to its template during the pause.</p>
     </Confirm>
   );
 }

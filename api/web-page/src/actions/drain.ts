@@ -48,13 +48,22 @@ async function evict(api: Api, pod: KubeObject): Promise<Eviction> {
   }
 }
 
+/** How a drain has ended. */
+export type Ending =
+  | { type: "drained" | "uncordoned" | "stopped" }
+  /** The pods of the beginning are gone, but these have come since. */
+  | { type: "refilled"; pods: KubeObject[] };
+
+async function isCordoned(api: Api, node: string, signal: AbortSignal): Promise<boolean> {
+  return (await api.json<KubeObject>(`/api/v1/nodes/${encodeURIComponent(node)}`, signal)).spec?.unschedulable === true;
+}
+
 /**
- * Evicts the pods that a cordoned node has now until they are gone, or until the signal. Evictions that are refused are
- * repeated. Pods that come later are left alone: one that tolerates the cordon would be replaced and evicted for ever.
+ * Evicts the pods that a cordoned node has now until they are gone, until somebody uncordons it, or until the signal. Evictions that
+ * are refused are repeated. Pods that come later are left alone: one that tolerates the cordon would be replaced and evicted for ever.
  *
  * @param acceptedLosses the uids of the pods that may be evicted though nothing replaces them, or they have data
  * @param report receives all evictions after each step, and why the cluster cannot be read
- * @returns whether all are gone
  */
 export async function drain(
   api: Api,
@@ -62,21 +71,24 @@ export async function drain(
   acceptedLosses: string[],
   signal: AbortSignal,
   report: (evictions: Eviction[], problem: string) => void,
-): Promise<boolean> {
+): Promise<Ending> {
   const all = new Map<string, Eviction>();
   const tell = (problem = "") => report([...all.values()], problem);
   while (!signal.aborted) {
     try {
-      const isMeant = (pod: KubeObject) => (all.size === 0 ? !fateOf(pod).stays : all.has(pod.metadata.uid));
-      const pods = (await podsOn(api, node, signal)).filter(isMeant);
+      const present = (await podsOn(api, node, signal)).filter((pod) => !fateOf(pod).stays);
+      const pods = all.size === 0 ? present : present.filter(({ metadata }) => all.has(metadata.uid));
       const left = new Set(pods.map(({ metadata }) => metadata.uid));
       for (const [uid, { pod }] of all) if (!left.has(uid)) all.set(uid, { pod, state: "Gone", why: "" });
       for (const pod of pods) if (!all.has(pod.metadata.uid)) all.set(pod.metadata.uid, { pod, state: "Waiting", why: "" });
       tell();
-      if (pods.length === 0) return true;
+      // The node is read after its pods, so that an empty list counts only if no new pod can follow it.
+      if (!(await isCordoned(api, node, signal))) return { type: "uncordoned" };
+      if (present.length === 0) return { type: "drained" };
+      if (pods.length === 0) return { type: "refilled", pods: present };
       for (const pod of pods) {
         const { uid, deletionTimestamp } = pod.metadata;
-        if (signal.aborted) return false;
+        if (signal.aborted) break;
         if (deletionTimestamp) all.set(uid, { pod, state: "Stopping", why: "" });
         else if (fateOf(pod).isLoss && !acceptedLosses.includes(uid))
           all.set(uid, { pod, state: "Refused", why: fateOf(pod).note });
@@ -84,10 +96,9 @@ export async function drain(
         tell();
       }
     } catch (failure) {
-      if (signal.aborted) return false;
-      tell(reason(failure));
+      if (!signal.aborted) tell(reason(failure));
     }
     if (!signal.aborted) await pause(ROUND_MILLIS, signal);
   }
-  return false;
+  return { type: "stopped" };
 }

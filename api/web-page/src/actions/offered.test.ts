@@ -17,6 +17,7 @@ function names(of: Kind, changes: Partial<Cluster> = {}, spec = {}) {
 test("each kind has its actions", () => {
   expect(names(deployments)).toEqual(["Scale", "Restart", "Delete"]);
   expect(names(kind("example.com", "shows", "scale"))).toEqual(["Scale", "Delete"]);
+  expect(names(deployments, {}, { paused: true })).toEqual(["Scale", "Restart", "Resume", "Delete"]);
   expect(names(nodes)).toEqual(["Cordon", "Drain", "Delete"]);
   expect(names(nodes, {}, { unschedulable: true })).toEqual(["Uncordon", "Drain", "Delete"]);
 });

@@ -2,7 +2,7 @@ import { type Kind, kindByKey, kindKey } from "../api/discovery";
 import type { ObjectProps } from "../api/objects";
 import type { Cluster } from "../shell/context";
 
-export type ActionName = "Scale" | "Restart" | "Cordon" | "Uncordon" | "Drain" | "Delete";
+export type ActionName = "Scale" | "Restart" | "Resume" | "Cordon" | "Uncordon" | "Drain" | "Delete";
 
 const RESTARTABLE = ["deployments.apps", "statefulsets.apps", "daemonsets.apps"];
 
@@ -16,8 +16,9 @@ export function offered({ kinds, moment, can }: Pick<Cluster, "kinds" | "moment"
   const all: [ActionName, boolean][] = [
     ["Scale", (kind.subresources ?? []).includes("scale") && can("patch", kind, namespace, "scale")],
     ["Restart", RESTARTABLE.includes(kindKey(kind)) && may("patch")],
+    ["Resume", kindKey(kind) === "deployments.apps" && object.spec?.paused === true && may("patch")],
     [object.spec?.unschedulable ? "Uncordon" : "Cordon", mayCordon],
-    ["Drain", mayCordon && mayEvict(kindByKey(kinds, "pods"))],
+    ["Drain", mayCordon && can("get", kind) && mayEvict(kindByKey(kinds, "pods"))],
     ["Delete", may("delete")],
   ];
   return all.filter(([, isOffered]) => isOffered).map(([name]) => name);

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { Api, lines, warnings } from "./api";
+import { Api, explanation, lines, warnings } from "./api";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -46,4 +46,14 @@ test("a line that is too long is cut", async () => {
   const read: string[] = [];
   for await (const line of lines(body, 4)) read.push(line);
   expect(read).toEqual(["abcd…", "abcd", "x"]);
+});
+
+test("a refusal names its field, line or budget, and has no hex dump", () => {
+  const withCause = (cause: object) => ({ message: "general", details: { causes: [cause] } });
+  expect(explanation(400, withCause({ field: "spec.size", message: "wrong" }))).toBe("spec.size: wrong");
+  expect(explanation(429, withCause({ reason: "DisruptionBudget", message: "db needs 2" }))).toBe("db needs 2");
+  expect(explanation(422, withCause({ field: "spec.size", message: "wrong" }))).toBe("general");
+  const unread = "the object provided is unrecognized (must be of type Pod): yaml: line 2";
+  expect(explanation(400, { message: `${unread} (6b696e64 ...)` })).toBe(unread);
+  expect(explanation(502, {})).toBe("the server answered with 502");
 });

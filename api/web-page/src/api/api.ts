@@ -8,6 +8,19 @@ export class Refusal extends Error {
   }
 }
 
+interface Status {
+  message?: string;
+  details?: { causes?: { reason?: string; message?: string; field?: string }[] };
+}
+
+/** The words for a refusal. Some messages are kept as Kubernetes has them, and only their causes name the line, field or budget. */
+export function explanation(code: number, { message = `the server answered with ${code}`, details }: Status): string {
+  const causes = (details?.causes ?? []).filter(({ reason }) => code === 400 || reason === "DisruptionBudget");
+  if (causes.length > 0) return causes.map((cause) => [cause.field, cause.message].filter(Boolean).join(": ")).join("; ");
+  // The server quotes the start of a body that it cannot read, in hexadecimal.
+  return message.replace(/^(the object provided is unrecognized .*) \([0-9a-f]+(?: \.\.\.)?\)$/s, "$1");
+}
+
 /** Splits a stream of bytes into lines. @param longest what a line has beyond this many characters is replaced by `…` */
 export async function* lines(
   body: ReadableStream<Uint8Array> | null,
@@ -112,7 +125,7 @@ export class Api {
     const response = await fetch(HAS_PAST.test(path) ? this.past + path : path, { ...request, headers, cache: "no-store" });
     if (!response.ok) {
       const status = await response.json().catch(() => ({}));
-      throw new Refusal(response.status, status.message ?? `the server answered with ${response.status}`);
+      throw new Refusal(response.status, explanation(response.status, status));
     }
     return response;
   }

@@ -66,6 +66,10 @@ export interface Spec {
   completions?: number;
   suspend?: boolean;
   paused?: boolean;
+  updateStrategy?: { type?: string; rollingUpdate?: { partition?: number } };
+  scaleTargetRef?: { apiVersion?: string; kind: string; name: string };
+  minReplicas?: number;
+  maxReplicas?: number;
   schedule?: string;
   type?: string;
   clusterIP?: string;

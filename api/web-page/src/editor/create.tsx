@@ -1,18 +1,17 @@
 import { useState } from "preact/hooks";
 import { useAttempt } from "../actions/attempt";
-import { warnings } from "../api/api";
 import { type Kind, kindKey } from "../api/discovery";
 import type { KubeObject } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { go, objectPath } from "../shell/route";
 import { Action, Dialog, Problem } from "../ui";
-import { create, target } from "./creation";
+import { check, create, plan, refuseErrorsOfText } from "./creation";
 import { useDraft } from "./drafts";
 import { documents } from "./outline";
 import { template } from "./template";
 import { YamlField } from "./yaml-field";
 
-/** A button that creates objects from YAML. The text may have several, of any kinds. */
+/** A button that creates objects from YAML or JSON. The text may have several, of any kinds. */
 export default function Create({ kind }: { kind?: Kind | undefined }) {
   const { kinds, moment, namespace: chosen, can } = useCluster();
   const [isOpen, setOpen] = useState(false);
@@ -37,24 +36,24 @@ function Creation({ kind, namespace, close }: { kind: Kind; namespace: string; c
   const [created, setCreated] = useState<string[]>([]);
   const base = template(kind, namespace);
   const text = draft?.text ?? base;
-  const all = documents(text);
-  const check = () =>
-    attempt(async () => {
-      const heard: string[] = [];
-      for (const one of all) heard.push(...warnings(await create(now, target(kinds, one, namespace).path, one, true)));
-      return ["The server accepts this.", ...heard].join(" ");
-    });
+  // The parser is large, and every list has this button.
+  const read = async () => {
+    const { manifests, joined } = await import("./manifest");
+    return { all: manifests(text).map((one) => plan(kinds, one, namespace)), joined };
+  };
   const submit = () =>
     attempt(async () => {
-      const planned = all.map((one) => ({ one, ...target(kinds, one, namespace) }));
+      const { all, joined } = await read();
+      if (all.length === 0) return "The text has no objects.";
+      if (all.length > 1) await refuseErrorsOfText(now, all);
       let page = "";
-      for (const [index, { one, kind, path }] of planned.entries()) {
-        const { metadata }: KubeObject = await (await create(now, path, one, false)).json();
-        setCreated((before) => [...before, `${kind.kind} ${metadata.name}`]);
+      for (const [index, one] of all.entries()) {
+        const { metadata }: KubeObject = await (await create(now, one, false)).json();
+        setCreated((before) => [...before, `${one.kind.kind} ${metadata.name}`]);
         // After a refusal, the text has only what is still to be created.
-        const rest = all.slice(index + 1).join("---");
-        keep(rest === "" ? null : { base, text: rest.replace(/^\n/, "") });
-        page = objectPath(kind, metadata.namespace, metadata.name);
+        const rest = joined(all.slice(index + 1).map(({ manifest }) => manifest));
+        keep(rest === "" ? null : { base, text: rest });
+        page = objectPath(one.kind, metadata.namespace, metadata.name);
       }
       close();
       go({ path: page });
@@ -64,12 +63,13 @@ function Creation({ kind, namespace, close }: { kind: Kind; namespace: string; c
     keep({ base, text: typed });
     if (said !== "") forget();
   };
-  const canAct = !busy && all.length > 0;
+  const canAct = !busy && documents(text).length > 0;
   return (
     <Dialog title="Create from YAML" onClose={close}>
       <div class="editor editor-wide">
         <p class="muted">
-          Ctrl+Space completes. A line with --- separates objects. Those without a namespace go to <b>{namespace}</b>.
+          JSON works too. Ctrl+Space completes. A line with --- separates objects. Those without a namespace go to{" "}
+          <b>{namespace}</b>.
         </p>
         <YamlField label="YAML of the new objects" text={text} readOnly={busy} onInput={type} />
         <Problem text={problem} />
@@ -79,7 +79,7 @@ function Creation({ kind, namespace, close }: { kind: Kind; namespace: string; c
         <Action act={() => type(base)} can={!busy && draft !== undefined}>
           Discard changes
         </Action>
-        <Action act={check} can={canAct}>
+        <Action act={() => attempt(async () => check(now, (await read()).all))} can={canAct}>
           Check
         </Action>
         <button type="button" class="primary" aria-disabled={!canAct} onClick={() => canAct && submit()}>

@@ -1,24 +1,88 @@
-import { type Api, Refusal } from "../api/api";
+import { type Api, Refusal, warnings } from "../api/api";
 import { type Kind, kindByName, pathOf } from "../api/discovery";
-import { headOf } from "./outline";
+import type { Manifest } from "./manifest";
 
-/**
- * Where the object of a document is created.
- *
- * @param namespace for an object that names none
- * @throws Refusal if the document names no kind that the cluster has
- */
-export function target(kinds: Kind[], document: string, namespace: string): { kind: Kind; path: string } {
-  const head = headOf(document);
-  if (head.apiVersion === "" || head.kind === "") throw new Refusal(400, "Each object needs the lines apiVersion and kind.");
-  const kind = kindByName(kinds, head.kind, head.apiVersion);
-  const version = /^(?:[^/]+\/)?(\w+)$/.exec(head.apiVersion)?.[1];
-  if (!kind || !version) throw new Refusal(404, `The cluster has no kind ${head.kind} in ${head.apiVersion}.`);
-  return { kind, path: pathOf({ ...kind, version }, head.namespace || namespace) };
+/** An object, and where it is created. */
+export interface Planned {
+  manifest: Manifest;
+  kind: Kind;
+  path: string;
 }
 
-/** Creates an object, or only asks whether the server would do so. It refuses unknown fields. */
-export function create(api: Api, path: string, yaml: string, onlyCheck: boolean): Promise<Response> {
+/**
+ * @param namespace for an object that names none
+ * @throws Refusal if the object names no kind that the cluster has
+ */
+export function plan(kinds: Kind[], manifest: Manifest, namespace: string): Planned {
+  const { apiVersion } = manifest;
+  if (apiVersion === "" || manifest.kind === "") throw new Refusal(400, "Each object needs the lines apiVersion and kind.");
+  const kind = kindByName(kinds, manifest.kind, apiVersion);
+  const version = /^(?:[^/]+\/)?(\w+)$/.exec(apiVersion)?.[1];
+  if (!kind || !version) throw new Refusal(404, `The cluster has no kind ${manifest.kind} in ${apiVersion}.`);
+  return { manifest, kind, path: pathOf({ ...kind, version }, manifest.namespace || namespace) };
+}
+
+const titleOf = ({ kind, name }: Manifest) => `${kind} ${name}`.trim();
+
+/** Creates an object, or only asks whether the server would do so. It refuses unknown fields. A refusal names the object. */
+export async function create(api: Api, { manifest, path }: Planned, onlyCheck: boolean): Promise<Response> {
   const query = `fieldManager=troupe-web-page&fieldValidation=Strict${onlyCheck ? "&dryRun=All" : ""}`;
-  return api.send(`${path}?${query}`, { method: "POST", body: yaml, headers: { "Content-Type": "application/yaml" } });
+  try {
+    return await api.send(`${path}?${query}`, {
+      method: "POST",
+      body: manifest.text,
+      headers: { "Content-Type": "application/yaml" },
+    });
+  } catch (failure) {
+    throw failure instanceof Refusal ? new Refusal(failure.code, `${titleOf(manifest)}: ${failure.message}`) : failure;
+  }
+}
+
+/** The kinds that must exist before the server accepts an object that names them. */
+const PREREQUISITES = ["Namespace", "ServiceAccount", "PriorityClass", "RuntimeClass", "Role", "ClusterRole"];
+
+/** The earlier object that a refusal misses. A check creates nothing, so the server does not know it yet. */
+function missed({ message }: Refusal, earlier: Planned[]): Manifest | undefined {
+  const missing = /"([^"]+)" not found|with name (\S+) was found/.exec(message);
+  const name = missing?.[1] ?? missing?.[2];
+  return earlier.map(({ manifest }) => manifest).find((one) => PREREQUISITES.includes(one.kind) && one.name === name);
+}
+
+/**
+ * Asks the server about each object, without creating any.
+ *
+ * @returns what to tell the user
+ * @throws Refusal the first that is not due to the check itself
+ */
+export async function check(api: Api, all: Planned[]): Promise<string> {
+  const heard: string[] = [];
+  const unchecked: string[] = [];
+  for (const [index, one] of all.entries()) {
+    try {
+      heard.push(...warnings(await create(api, one, true)));
+    } catch (failure) {
+      const needed = failure instanceof Refusal ? missed(failure, all.slice(0, index)) : undefined;
+      if (needed === undefined) throw failure;
+      unchecked.push(`${titleOf(one.manifest)} can be checked in full only when ${titleOf(needed)} exists.`);
+    }
+  }
+  const verdict = unchecked.length === 0 ? "The server accepts this." : "The server has found no error.";
+  return [verdict, ...unchecked, ...heard].join(" ");
+}
+
+/** The codes of malformed and of invalid objects. Other refusals depend on the cluster, which the earlier objects change. */
+const ERRORS_OF_TEXT = [400, 422];
+
+/** @throws Refusal if the text of any object is wrong, so that a typing error does not leave half of them created */
+export async function refuseErrorsOfText(api: Api, all: Planned[]): Promise<void> {
+  for (const one of all) {
+    try {
+      await create(api, one, true);
+    } catch (failure) {
+      if (!(failure instanceof Refusal)) throw failure;
+      // A webhook with side effects refuses every dry run with the code of a malformed object.
+      const isAboutCheck = failure.message.includes("does not support dry run");
+      if (ERRORS_OF_TEXT.includes(failure.code) && !isAboutCheck) throw failure;
+    }
+  }
 }

@@ -1,14 +1,16 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useAttempt } from "../actions/attempt";
 import { type Api, longer, pause, Refusal, reason, SHORTEST_PAUSE, warnings } from "../api/api";
-import { pathOf } from "../api/discovery";
+import { kindKey, pathOf } from "../api/discovery";
 import { type ObjectProps, title } from "../api/objects";
+import { withoutContent } from "../api/secrets";
 import { useCluster } from "../shell/context";
-import Diff from "../time/diff";
-import { Action, Dialog, Problem } from "../ui";
+import { Action, Problem } from "../ui";
 import { Conflict } from "./conflict";
 import { useDraft } from "./drafts";
-import { replace, yamlOf } from "./replace";
+import { type Accepted, changesStatus, replace, yamlOf } from "./replace";
+import { type Review, ReviewDialog, reviewOf } from "./review";
+import { withoutOwners } from "./yaml";
 import { YamlField } from "./yaml-field";
 
 /** The text of an object, read again for each of its versions. The object of the page has lost digits of large numbers. */
@@ -34,9 +36,35 @@ function useStored(api: Api, path: string, version: string) {
   return { ...stored, show: (text: string) => setStored({ text, problem: "" }) };
 }
 
+const STATUS_IS_REPORTED =
+  "The cluster reports the status, and would ignore your change of it. Take that change back, or remove the whole status.";
+const NO_EFFECT = "There is nothing to save: with this text, the server would keep the object as it is.";
+
 /** An object as YAML that can be changed. What is typed stays until it is saved or discarded. */
 export default function Editor(props: ObjectProps) {
-  return <ObjectEditor key={pathOf(props.kind, props.object.metadata.namespace, props.object.metadata.name)} {...props} />;
+  const path = pathOf(props.kind, props.object.metadata.namespace, props.object.metadata.name);
+  return kindKey(props.kind) === "secrets" ? <SecretEditor key={path} {...props} /> : <ObjectEditor key={path} {...props} />;
+}
+
+/** Shows the content of a Secret only when the user asks, since others may see the screen. */
+function SecretEditor(props: ObjectProps) {
+  const [isShown, setShown] = useState(false);
+  const label = `YAML of Secret ${title(props.object)}`;
+  return (
+    <div class="editor">
+      <div class="toolbar">
+        <button type="button" onClick={() => setShown(!isShown)}>
+          {isShown ? "Hide the values" : "Show the values"}
+        </button>
+        {!isShown && <span class="muted">The text cannot be changed while its values are hidden.</span>}
+      </div>
+      {isShown ? (
+        <ObjectEditor {...props} />
+      ) : (
+        <YamlField label={label} text={withoutOwners(withoutContent(props.object))} readOnly onInput={() => {}} />
+      )}
+    </div>
+  );
 }
 
 function ObjectEditor({ kind, object }: ObjectProps) {
@@ -46,8 +74,7 @@ function ObjectEditor({ kind, object }: ObjectProps) {
   const stored = useStored(api, path, resourceVersion);
   const [kept, keep] = useDraft(path);
   const { busy, said, problem, attempt, forget } = useAttempt();
-  /** the warnings of the server while the user looks at the changes */
-  const [review, setReview] = useState<string[] | null>(null);
+  const [review, setReview] = useState<Review | null>(null);
   /** the object as it is now, after somebody else has changed it */
   const [theirs, setTheirs] = useState("");
   const first = useRef<HTMLButtonElement>(null);
@@ -55,22 +82,29 @@ function ObjectEditor({ kind, object }: ObjectProps) {
   const draft = moment === null ? kept : undefined;
   const { base, text } = draft ?? { base: stored.text, text: stored.text };
 
-  const put = (onlyCheck: boolean, accepted: (response: Response) => Promise<string>) =>
+  const put = (onlyCheck: boolean, accepted: (result: Accepted) => Promise<string>) =>
     attempt(async () => {
       setTheirs("");
+      if (kind.subresources?.includes("status") && changesStatus({ base, text })) throw new Refusal(400, STATUS_IS_REPORTED);
       const result = await replace(now, path, { base, text }, onlyCheck).finally(() => setReview(null));
-      if (result instanceof Response) return accepted(result);
+      if ("response" in result) return accepted(result);
       setTheirs(result.theirs);
       return "";
     });
-  const check = () => put(true, async (response) => ["The server accepts this.", ...warnings(response)].join(" "));
+  const check = () =>
+    put(true, async (result) => {
+      const found = await reviewOf(result);
+      return [found.before === found.after ? NO_EFFECT : "The server accepts this.", ...found.warnings].join(" ");
+    });
   const ask = () =>
-    put(true, async (response) => {
-      setReview(warnings(response));
+    put(true, async (result) => {
+      const found = await reviewOf(result);
+      if (found.before === found.after) return [NO_EFFECT, ...found.warnings].join(" ");
+      setReview(found);
       return "";
     });
   const save = () =>
-    put(false, async (response) => {
+    put(false, async ({ response }) => {
       stored.show(await yamlOf(response));
       keep(null);
       return ["Saved.", ...warnings(response)].join(" ");
@@ -119,25 +153,13 @@ function ObjectEditor({ kind, object }: ObjectProps) {
         onInput={type}
       />
       {draft && review && (
-        <Dialog title={`Save ${kind.kind} ${title(object)}?`} onClose={() => setReview(null)}>
-          <div class="editor-wide">
-            <p>The server accepts these changes.</p>
-            {review.map((warning) => (
-              <p key={warning} class="editor-warning">
-                {warning}
-              </p>
-            ))}
-            <Diff before={base} after={text} />
-          </div>
-          <div class="confirm-buttons">
-            <button type="button" onClick={() => setReview(null)}>
-              Cancel
-            </button>
-            <button type="button" class="primary" aria-disabled={busy} onClick={() => busy || save()}>
-              Save
-            </button>
-          </div>
-        </Dialog>
+        <ReviewDialog
+          name={`${kind.kind} ${title(object)}`}
+          review={review}
+          busy={busy}
+          save={save}
+          close={() => setReview(null)}
+        />
       )}
     </div>
   );

@@ -1,34 +1,63 @@
 import { expect, test } from "vitest";
-import { differsOnlyInStatus, merge, withVersionOf } from "./merge";
+import { merge } from "./merge";
+import { toYaml } from "./yaml";
 
-const lines = (letters: string) => [...letters].join("\n");
+const pod = (image: string, env: Record<string, string>) =>
+  toYaml({ env: Object.entries(env).map(([name, value]) => ({ name, value })), image });
+
+test("a value does not move to the variable that has replaced its own", () => {
+  const texts = [pod("old", { DEBUG: "on" }), pod("old", { DEBUG: "off" }), pod("new", { PAYMENTS: "on" })] as const;
+  const conflicts = ["env[DEBUG]"];
+  expect(merge(...texts, "mine")).toEqual({ text: pod("new", { PAYMENTS: "on", DEBUG: "off" }), conflicts });
+  expect(merge(...texts, "theirs")).toEqual({ text: pod("new", { PAYMENTS: "on" }), conflicts });
+});
+
+test("a conflict keeps the unrelated changes of both sides", () => {
+  const texts = [pod("a", { X: "1", Y: "1" }), pod("b", { X: "2", Y: "1" }), pod("c", { X: "1", Y: "2" })] as const;
+  expect(merge(...texts, "mine")).toEqual({ text: pod("b", { X: "2", Y: "2" }), conflicts: ["image"] });
+  expect(merge(...texts, "theirs").text).toBe(pod("c", { X: "2", Y: "2" }));
+});
+
+const list = (names: string) => toYaml({ items: [...names].map((name) => ({ name: `item-${name}` })) });
 
 test.each([
-  ["aXcd", "abYd", "aXYd"],
+  ["aXcd", "abYd", "aYXd"],
   ["abcdX", "Ybcd", "YbcdX"],
   ["acd", "abcYd", "acYd"],
   ["aXcd", "aXcY", "aXcY"],
-  ["aXYbcd", "abc", "aXYbc"],
-])("%s and %s merge to %s", (mine, theirs, both) => {
-  expect(merge(lines("abcd"), lines(mine), lines(theirs))).toBe(lines(both));
+  ["dabc", "abXcd", "dabXc"],
+  ["abXcd", "dcba", "dcbXa"],
+])("the lists %s and %s merge to %s", (mine, theirs, both) => {
+  expect(merge(list("abcd"), list(mine), list(theirs))).toEqual({ text: list(both), conflicts: [] });
 });
 
-test.each([
-  ["aXcd", "aYcd"],
-  ["ad", "abYd"],
-  ["abXcd", "abYcd"],
-])("%s and %s do not merge", (mine, theirs) => {
-  expect(merge(lines("abcd"), lines(mine), lines(theirs))).toBeNull();
+test("two new orders are a conflict, and so are two changes of a list without names", () => {
+  expect(merge(list("abc"), list("bac"), list("acb")).conflicts).toEqual(["items"]);
+  expect(merge("args: [--debug, a]", "args: [--debug, b]", "args: [--pay, a]").conflicts).toEqual(["args"]);
 });
 
-test("only the object's own version is replaced", () => {
-  const text = (version: number) => `metadata:\n  a:\n    resourceVersion: "0"\n  resourceVersion: "${version}"\n`;
-  expect(withVersionOf(`${text(1)}mine: 1\n`, text(2))).toBe(`${text(2)}mine: 1\n`);
+test("a change within a map that the other side has removed is a conflict", () => {
+  expect(merge("limits: {cpu: 1}", "limits: {cpu: 2}", "requests: {cpu: 1}").conflicts).toEqual(["limits"]);
 });
 
-test("a change of the status is told from others", () => {
-  const text = (version: number, ready: number, last: number) =>
-    `metadata:\n  resourceVersion: "${version}"\nstatus:\n  ready: ${ready}\nspec:\n  status: ${last}\n`;
-  expect(differsOnlyInStatus(text(1, 0, 0), text(2, 1, 0))).toBe(true);
-  expect(differsOnlyInStatus(text(1, 0, 0), text(2, 1, 1))).toBe(false);
+test("scalars keep their meaning for the server", () => {
+  const mine = 'a: 0755\nb: "0755"\nc: on\nd: "on"\ne: 9223372036854775807\nf: |\n  one\n  two\ng: 1\n';
+  expect(merge("g: 1\n", mine, "g: 2\n").text).toBe(mine.replace("g: 1", "g: 2"));
+});
+
+test("aliases stand for their values, within limits", () => {
+  expect(merge("k: 1", "k: 1\na: &a {p: 1}\nb: {<<: *a, q: 2}", "k: 2").text).toBe("k: 2\na:\n  p: 1\nb:\n  p: 1\n  q: 2\n");
+  expect(() => merge("k: 1", "a: &a [*a]", "k: 2")).toThrow("the aliases expand to too many values");
+});
+
+test("a text without the version and the status gets the new ones", () => {
+  const object = (version: string, spec: string) => toYaml({ metadata: { resourceVersion: version }, spec, status: version });
+  expect(merge(object("v1", "old"), "metadata: {}\nspec: new\n", object("v2", "old"))).toEqual({
+    text: object("v2", "new"),
+    conflicts: [],
+  });
+});
+
+test("a text with a syntax error is not merged", () => {
+  expect(() => merge("a: 1", "a: 1\nb: [", "a: 2")).toThrow(/^line 2: /);
 });

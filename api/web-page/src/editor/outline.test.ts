@@ -31,12 +31,11 @@ test("comments, quotes and blocks of text are no places", () => {
 test("the head of a document is not confused with deeper fields", () => {
   const text =
     'spec:\n  kind: Other\n  metadata:\n    namespace: no\napiVersion: "v1"\nkind: Pod # one\nmetadata:\n  namespace: shop';
-  expect(headOf(text)).toEqual({ apiVersion: "v1", kind: "Pod", namespace: "shop" });
-  expect(headOf("metadata: {name: a, namespace: shop}")).toEqual({ apiVersion: "", kind: "", namespace: "shop" });
+  expect(headOf(text)).toEqual({ apiVersion: "v1", kind: "Pod" });
 });
 
 test("a text has several documents", () => {
   const text = "# nothing\n---\na: |\n  ---\n--- # next\nb: 2\n";
-  expect(documents(text)).toEqual(["\na: |\n  ---\n", "\nb: 2\n"]);
+  expect(documents(text)).toEqual(["\n\na: |\n  ---\n", "\n\n\n\n\nb: 2\n"]);
   expect(documentAt(text, text.indexOf("2"))).toEqual(["\nb: 2\n", 4]);
 });

@@ -63,8 +63,16 @@ export function documentAt(text: string, position: number): [string, number] {
   return [before + text.slice(position).split(SEPARATOR)[0], before.length];
 }
 
-/** The documents of a text that are more than comments. */
-export const documents = (text: string) => text.split(SEPARATOR).filter((one) => /^[ \t]*[^#\s]/m.test(one));
+/** The documents of a text that are more than comments. Empty lines before each keep the numbers of its lines. */
+export function documents(text: string): string[] {
+  const all: string[] = [];
+  let linesBefore = 0;
+  for (const part of text.split(SEPARATOR)) {
+    if (/^[ \t]*[^#\s]/m.test(part)) all.push("\n".repeat(linesBefore) + part);
+    linesBefore += part.split("\n").length - 1;
+  }
+  return all;
+}
 
 export function placeOf(text: string, position: number): Place | null {
   const before = text.slice(0, position).split("\n");
@@ -76,13 +84,12 @@ export function placeOf(text: string, position: number): Place | null {
   return { path: here.parents.map(({ name }) => name), key: here.key, typed: here.rest, taken };
 }
 
-/** What a document says about its object. Missing fields are empty. */
-export function headOf(text: string): { apiVersion: string; kind: string; namespace: string } {
+/** The kind of a document, also while it is being typed. Missing fields are empty. */
+export function headOf(text: string): { apiVersion: string; kind: string } {
   const lines = outline(text.split(/\r?\n/));
-  const value = (key: string, parent = "") => {
-    const found = lines.find((line) => line?.key === key && line.parents.map(({ name }) => name).join(".") === parent);
+  const value = (key: string) => {
+    const found = lines.find((line) => line?.key === key && line.parents.length === 0);
     return unquoted(found?.rest.replace(/(^|\s)#.*/, "").trim() ?? "");
   };
-  const inBraces = /[{,]\s*namespace:\s*["']?([\w-]+)/.exec(value("metadata"))?.[1];
-  return { apiVersion: value("apiVersion"), kind: value("kind"), namespace: inBraces ?? value("namespace", "metadata") };
+  return { apiVersion: value("apiVersion"), kind: value("kind") };
 }

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { Api } from "../api/api";
-import { replace } from "./replace";
+import { type Accepted, changesStatus, replace } from "./replace";
 import { toYaml } from "./yaml";
 
 afterEach(() => vi.unstubAllGlobals());
@@ -23,7 +23,7 @@ function serve(present: object) {
 test("a new status is no conflict", async () => {
   serve(object("v2", "old", 1, 1));
   const result = await replace(new Api(""), "/web", draft, false);
-  expect(result instanceof Response && (await result.text())).toBe(toYaml(object("v2", "new", 1, 1)));
+  expect("response" in result && (await result.response.text())).toBe(toYaml(object("v2", "new", 1, 1)));
 });
 
 test("the user decides about every other change", async () => {
@@ -33,10 +33,24 @@ test("the user decides about every other change", async () => {
 
 test("a text without a resourceVersion gets that of its base", async () => {
   vi.stubGlobal("fetch", async (_path: string, { body }: RequestInit) => new Response(body));
-  const sent = async (text: string) => ((await replace(new Api(""), "/web", { ...draft, text }, false)) as Response).text();
+  const sent = async (text: string) =>
+    ((await replace(new Api(""), "/web", { ...draft, text }, false)) as Accepted).response.text();
   expect(await sent("metadata:\n    name: a\n")).toBe("metadata:\n    resourceVersion: v1\n    name: a\n");
   expect(await sent('metadata:\n  name: a\n  resourceVersion: ""\nspec: {}\n')).toBe(
     "metadata:\n  resourceVersion: v1\n  name: a\nspec: {}\n",
   );
   await expect(sent("metadata: {name: a}\n")).rejects.toMatchObject({ code: 400 });
+});
+
+test("a second document is refused before any request", async () => {
+  vi.stubGlobal("fetch", async () => new Response("saved"));
+  const saved = (rest: string) => replace(new Api(""), "/web", { ...draft, text: draft.text + rest }, false);
+  await expect(saved("---\nkind: Service\n")).rejects.toThrow("This tab edits one object");
+  await expect(saved("---\n# nothing\n")).resolves.toHaveProperty("response");
+});
+
+test("a change of the status is noticed, and its removal is none", () => {
+  const changes = (text: string) => changesStatus({ base: draft.base, text });
+  expect(changes(toYaml(object("v1", "old", 1, 5)))).toBe(true);
+  expect([draft.text, "status: {ready: 0} # same", "spec: {}", "status: {}", "a: ["].filter(changes)).toEqual([]);
 });

@@ -1,6 +1,9 @@
 import { type Api, Refusal } from "../api/api";
 import type { Draft } from "./drafts";
-import { differsOnlyInStatus, merge, versioned } from "./merge";
+import { merge } from "./merge";
+import { documents } from "./outline";
+import { fieldOf, isSame, treeOf } from "./tree";
+import { differsOnlyInStatus, versioned } from "./versions";
 import { parseExactly, withoutOwners } from "./yaml";
 
 export const yamlOf = async (response: Response) => withoutOwners(parseExactly(await response.text()));
@@ -8,26 +11,56 @@ export const yamlOf = async (response: Response) => withoutOwners(parseExactly(a
 /** A status may change again between reading and writing. */
 const MAX_ATTEMPTS = 3;
 
+/** An answer of the server, and the text of the version that it is about. */
+export interface Accepted {
+  response: Response;
+  replaced: string;
+}
+
+/** The draft on top of a version in which only the status is new; null if the user has to decide. */
+function withNewStatus({ base, text }: Draft, theirs: string): string | null {
+  if (!differsOnlyInStatus(base, theirs)) return null;
+  const merged = merge(base, text, theirs);
+  return merged.conflicts.length === 0 ? merged.text : null;
+}
+
 /**
  * Replaces an object with a draft, or only asks whether the server would do so. A status that has changed meanwhile is no
  * conflict: that of a workload in trouble changes faster than anybody types.
  *
  * @returns the answer, or the object as it is now if somebody else has changed it
  */
-export async function replace(api: Api, path: string, draft: Draft, onlyCheck: boolean): Promise<Response | { theirs: string }> {
+export async function replace(api: Api, path: string, draft: Draft, onlyCheck: boolean): Promise<Accepted | { theirs: string }> {
+  // A node of an older version would accept the text, and drop all after its first document.
+  if (documents(draft.text).length > 1) {
+    throw new Refusal(400, "This tab edits one object, but a line with --- begins another. Use Create for new objects.");
+  }
   let text = versioned(draft.text, draft.base);
   if (text === null)
     throw new Refusal(400, "metadata.resourceVersion is missing. Without it, changes of others could be overwritten.");
+  let replaced = draft.base;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await api.put(path, text, onlyCheck);
+      return { response: await api.put(path, text, onlyCheck), replaced };
     } catch (failure) {
       if (!(failure instanceof Refusal && failure.code === 409)) throw failure;
       const theirs = await yamlOf(await api.get(path));
       if (theirs === draft.base) throw failure;
-      const merged = differsOnlyInStatus(draft.base, theirs) ? merge(draft.base, draft.text, theirs) : null;
+      const merged = withNewStatus(draft, theirs);
       if (merged === null || attempt === MAX_ATTEMPTS) return { theirs };
       text = merged;
+      replaced = theirs;
     }
+  }
+}
+
+/** Whether the user has changed the status. To leave it out is no change. False for a text whose errors the server will name. */
+export function changesStatus({ base, text }: Draft): boolean {
+  try {
+    const status = fieldOf(treeOf(text), "status");
+    return status !== undefined && !isSame(status, {}) && !isSame(status, fieldOf(treeOf(base), "status"));
+  } catch (failure) {
+    if (failure instanceof Refusal) return false;
+    throw failure;
   }
 }

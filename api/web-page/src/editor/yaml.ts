@@ -1,14 +1,14 @@
 import { order } from "../api/objects";
 
-/** A number that JavaScript cannot hold, such as the largest of 64 bits. */
-class Digits {
+/** A scalar that is written without quotes as it was read, such as a number of 64 bits, which JavaScript cannot hold. */
+export class Verbatim {
   constructor(readonly text: string) {}
 }
 
 /** Parses JSON without changing its numbers. */
 export function parseExactly(json: string): Record<string, unknown> {
   return JSON.parse(json, (_key, value, context?: { source?: string }) =>
-    typeof value === "number" && context?.source && context.source !== String(value) ? new Digits(context.source) : value,
+    typeof value === "number" && context?.source && context.source !== String(value) ? new Verbatim(context.source) : value,
   );
 }
 
@@ -24,7 +24,10 @@ const UNSAFE = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
-const word = (text: string) => (PLAIN.test(text) && !RESERVED.test(text) ? text : JSON.stringify(text).replace(UNSAFE, escaped));
+/** Whether a word without quotes is this text, and no number, flag or date. */
+export const isPlain = (text: string) => PLAIN.test(text) && !RESERVED.test(text);
+
+const word = (text: string) => (isPlain(text) ? text : JSON.stringify(text).replace(UNSAFE, escaped));
 
 function block(text: string, indent: string): string {
   const whole = text.endsWith("\n");
@@ -35,7 +38,7 @@ function block(text: string, indent: string): string {
 /** What follows a colon or a hyphen. */
 function after(value: unknown, indent: string): string {
   if (typeof value === "string") return LINES.test(value) ? block(value, indent) : ` ${word(value)}`;
-  if (value instanceof Digits) return ` ${value.text}`;
+  if (value instanceof Verbatim) return ` ${value.text}`;
   if (value === null || typeof value !== "object") return ` ${JSON.stringify(value)}`;
   const parts = Array.isArray(value)
     ? value.map((item) => `-${after(item, `${indent}  `).replace(/^\n */, " ")}`)
@@ -47,13 +50,13 @@ function after(value: unknown, indent: string): string {
 }
 
 /** An object as YAML. */
-export function toYaml(object: object): string {
+export function toYaml(object: unknown): string {
   return `${after(object, "").trimStart()}\n`;
 }
 
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
-  if (value === null || typeof value !== "object" || value instanceof Digits) return value;
+  if (value === null || typeof value !== "object" || value instanceof Verbatim) return value;
   const entries = Object.entries(value).sort(([a], [b]) => order(a, b));
   return Object.fromEntries(entries.map(([key, item]) => [key, sorted(item)]));
 }

@@ -1,8 +1,9 @@
 import type { ComponentChildren } from "preact";
-import { pathOf } from "../api/discovery";
+import { kindKey, pathOf } from "../api/discovery";
 import { type Answer, TABLE } from "../api/follow";
 import { isStranded, toneOf } from "../api/health";
 import type { Container, ContainerStatus, KubeObject, ObjectProps } from "../api/objects";
+import { hiddenValues } from "../api/secrets";
 import { conditionTone, containerTrouble } from "../api/status";
 import { useGet } from "../api/use-get";
 import { cellText } from "../lists/cells";
@@ -76,7 +77,7 @@ export function Facts({ kind, object }: ObjectProps) {
       {Object.keys(annotations).length > 0 && (
         <details class="annotations">
           <summary>Annotations ({Object.keys(annotations).length})</summary>
-          <Texts texts={annotations} />
+          <Texts texts={kindKey(kind) === "secrets" ? hiddenValues(annotations) : annotations} />
         </details>
       )}
     </Card>

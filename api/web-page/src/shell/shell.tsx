@@ -1,5 +1,6 @@
 import "./shell.css";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { OpenDrain } from "../actions/drain-dialog";
 import type { Api } from "../api/api";
 import { checkConnection } from "../api/connection";
 import { kindByKey } from "../api/discovery";
@@ -112,6 +113,7 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
             )}
           </section>
         </main>
+        <OpenDrain />
         {hasStarted && canRead("/troupe/at") && (
           <footer class="bottom">
             <Boundary>

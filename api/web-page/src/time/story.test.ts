@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Change } from "./journal";
-import { bursts, runs, summary } from "./story";
+import { bursts, changesOnlyManagers, runs, summary } from "./story";
 import { undoCommand, undoOfBurst } from "./undo-call";
 
 function change(revision: number, user: string, second: number, namespace = "shop"): Change {
@@ -35,4 +35,14 @@ test("the changes of controllers between those of people form a run", () => {
   const derived = (revision: number): Change => ({ ...change(revision, "system:scheduler", 0), origin: "controller" });
   const changes = [derived(5), derived(4), change(3, "ann", 0), change(2, "ann", 0), derived(1)];
   expect(runs(changes).map((run) => run.map(({ revision }) => revision))).toEqual([[5, 4], [3], [2], [1]]);
+});
+
+test("a write of the managers alone is told from all others", () => {
+  const isHidden = (patch: Record<string, unknown>, facts = ["updated"]) => changesOnlyManagers({ facts, patch });
+  const metadata = { managedFields: [], resourceVersion: "7" };
+  expect(isHidden({ metadata })).toBe(true);
+  expect(isHidden({ metadata, spec: { securityContext: {} } })).toBe(false);
+  expect(isHidden({ metadata: { ...metadata, labels: null } })).toBe(false);
+  expect(isHidden({ metadata }, ["deleted"])).toBe(false);
+  expect(changesOnlyManagers({ facts: ["updated"] })).toBe(false);
 });

@@ -29,6 +29,14 @@ export function summary({ facts, patch }: Pick<Change, "facts" | "patch">): stri
   return fields.slice(0, MAX_FIELDS).join(", ") + more || ONLY_BOOKKEEPING;
 }
 
+/** Whether a write has changed nothing but the managers of fields, as the second write of each undo does. */
+export function changesOnlyManagers({ facts, patch }: Pick<Change, "facts" | "patch">): boolean {
+  const { metadata, ...others } = patch ?? {};
+  const keys = Object.keys(metadata ?? {}).filter((key) => key !== "resourceVersion");
+  const isUpdate = facts.every((fact) => fact.startsWith("updated"));
+  return patch !== undefined && isUpdate && Object.keys(others).length === 0 && keys.every((key) => key === "managedFields");
+}
+
 /** Each change of a person alone, and those of controllers and nodes between them together. */
 export function runs(changes: Change[]): Burst[] {
   const all: Burst[] = [];

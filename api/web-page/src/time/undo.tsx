@@ -4,8 +4,8 @@ import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
 import { Store, useStore } from "../api/store";
 import { useCluster } from "../shell/context";
-import { go } from "../shell/route";
-import { Action, Badge, Dialog, Empty, Missing, Problem } from "../ui";
+import { go, useRoute } from "../shell/route";
+import { Badge, Dialog, Empty, Missing, Problem } from "../ui";
 import { keyOf, nameOf, type Place } from "./journal";
 import { Fields } from "./parts";
 import { type UndoAnswer, type UndoOptions, type UndoStep, undoCommand } from "./undo-call";
@@ -64,7 +64,8 @@ export function OpenUndo() {
 
 /** Shows the plan that the server makes, and has it written when the user confirms. */
 function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outcome?: Outcome; onClose: () => void }) {
-  const { now, moment } = useCluster();
+  const { now } = useCluster();
+  const isInPast = Boolean(useRoute().query.at);
   const [answer, setAnswer] = useState(outcome?.answer ?? null);
   const [problem, setProblem] = useState(outcome?.problem ?? "");
   const [isBusy, setBusy] = useState(!outcome);
@@ -94,12 +95,23 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
       isClosed.current = true;
     };
   }, []);
+  const confirm = (plan: string | undefined) => {
+    // The past would go on showing what the undo changes or deletes.
+    if (isInPast) go({ at: null, compare: null });
+    void call(plan);
+  };
   const steps = answer?.steps ?? [];
   const done = steps.filter(({ result }) => result === "done").length;
   const isRisky = steps.some(({ action, warnings }) => ACTIONS[action][0] === "bad" || warnings.length > 0);
   return (
     <Dialog title="Undo" onClose={onClose}>
       <div class="undo">
+        {isInPast && !answer?.written && (
+          <p class="undo-warning">
+            <strong>This changes the cluster as it is now</strong>, and not the past that you are looking at. When you confirm,
+            the page returns to the present.
+          </p>
+        )}
         <Missing notes={answer?.missing} />
         {answer?.snapshots?.map((line) => (
           <p key={line}>{line}</p>
@@ -116,25 +128,15 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
           <button type="button" onClick={onClose}>
             {answer?.written ? "Done" : answer && isBusy ? "Leave it running" : "Cancel"}
           </button>
-          {answer?.written && moment !== null && (
-            <Action
-              act={() => {
-                onClose();
-                go({ at: null, compare: null });
-              }}
-              can
-            >
-              Show the present
-            </Action>
-          )}
           {answer && !answer.written && steps.length > 0 && (
             <button
               type="button"
               class={isRisky ? "danger" : "primary"}
               aria-disabled={isBusy}
-              onClick={() => isBusy || call(answer.plan)}
+              onClick={() => isBusy || confirm(answer.plan)}
             >
               Undo {steps.length === 1 ? "1 object" : `${steps.length} objects`}
+              {isInPast && " in the present"}
             </button>
           )}
         </div>

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { pause } from "../api/api";
 import { useCluster } from "../shell/context";
 import { ask, type Change, type Extent, type Incomplete, type Parameters } from "./journal";
+import { changesOnlyManagers } from "./story";
 import { type Answer, insist, refused } from "./use-answer";
 
 const POLL_MILLIS = 3000;
@@ -39,7 +40,8 @@ export function useChanges(filter: Parameters, page: number, upTo: Date | null):
     const read = async (range: Parameters) => {
       const { head, lines, missing } = await ask<{ upTo: number }, Change>(now, "events", { ...filter, ...range }, end.signal);
       for (const note of missing) notes.add(note);
-      return { last: head.upTo, found: lines.filter(({ resource }) => filter.object || !NOISE.has(resource)).reverse() };
+      const found = lines.filter((change) => (filter.object || !NOISE.has(change.resource)) && !changesOnlyManagers(change));
+      return { last: head.upTo, found: found.reverse() };
     };
     const show = () => {
       const more = oldest > compacted || changes.length > wanted ? () => readMore.current() : null;
