@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { kindByKey, pathOf } from "../api/discovery";
 import type { Tone } from "../api/health";
 import { byName, type KubeObject, title } from "../api/objects";
@@ -15,6 +15,7 @@ export function Drain({ kind, object, close }: DialogProps) {
   const { now, kinds } = useCluster();
   const node = object.metadata.name;
   const [accepted, setAccepted] = useState<string[]>([]);
+  const isClosed = useRef(false);
   const list = useList(kindByKey(kinds, "pods"), { fieldSelector: `spec.nodeName=${node}` });
   const pods = useMemo(() => list.objects.toSorted(byName).map((pod) => ({ pod, ...fateOf(pod) })), [list.objects]);
   const lost = pods.filter(({ isLoss }) => isLoss).map(({ pod }) => pod.metadata.uid);
@@ -27,7 +28,13 @@ export function Drain({ kind, object, close }: DialogProps) {
     });
   const begin = async () => {
     await now.patch(pathOf(kind, "", node), { spec: { unschedulable: true } });
-    running.set({ node, accepted });
+    // The user may have cancelled while the cordon was on its way.
+    if (!isClosed.current) running.set({ node, accepted });
+  };
+  // The dialog of the progress tells how the drain ends, so this one never reports a success.
+  const end = () => {
+    isClosed.current = true;
+    close(false);
   };
   return (
     <Confirm
@@ -36,8 +43,7 @@ export function Drain({ kind, object, close }: DialogProps) {
       isDangerous
       isReady={list.loaded && !list.forbidden && list.problem === "" && acceptsLoss}
       act={begin}
-      // The dialog of the progress tells how the drain ends.
-      close={() => close(false)}
+      close={end}
     >
       <p>The node is cordoned, and its pods are evicted as fast as their disruption budgets allow.</p>
       <Problem text={list.forbidden ? "You may not list the pods of this node." : list.problem} />
@@ -75,6 +81,8 @@ const running = new Store<Run | null>(null);
 /** The dialog of a drain that has begun. It lives outside of the views, so that the browser's Back button does not end the drain. */
 export function OpenDrain() {
   const run = useStore(running);
+  // Whoever logs in next must not continue it.
+  useEffect(() => () => running.set(null), []);
   return run && <Progress key={run} {...run} close={() => running.set(null)} />;
 }
 

@@ -34,7 +34,7 @@ export function changesOnlyManagers({ facts, patch }: Pick<Change, "facts" | "pa
   const { metadata, ...others } = patch ?? {};
   const keys = Object.keys(metadata ?? {}).filter((key) => key !== "resourceVersion");
   const isUpdate = facts.every((fact) => fact.startsWith("updated"));
-  return patch !== undefined && isUpdate && Object.keys(others).length === 0 && keys.every((key) => key === "managedFields");
+  return Boolean(patch) && isUpdate && Object.keys(others).length === 0 && keys.every((key) => key === "managedFields");
 }
 
 /** Each change of a person alone, and those of controllers and nodes between them together. */

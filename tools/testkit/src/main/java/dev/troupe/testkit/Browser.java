@@ -51,7 +51,13 @@ public final class Browser implements AutoCloseable {
     private final WebSocket devTools;
     private int requests;
 
+    /** A browser that reaches only this machine's loopback. */
     public Browser() throws IOException {
+        this("127.0.0.1");
+    }
+
+    /** @param host the only one that the browser can reach, such as a node of the test's cluster */
+    public Browser(String host) throws IOException {
         profile = Files.createTempDirectory("troupe-browser");
         process = new ProcessBuilder(
                         "chromium",
@@ -62,7 +68,7 @@ public final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         // An update of the root certificates aborts the requests of a new browser.
                         "--disable-component-update",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE " + host,
                         "--no-proxy-server",
                         "--window-size=1440,900",
                         "--ignore-certificate-errors",

@@ -139,7 +139,8 @@ public final class ObjectDecoder {
             }
             String exact = YamlDocuments.cause(e, new String(body, StandardCharsets.UTF_8));
             throw badRequest(
-                    unrecognised(type, "error converting YAML to JSON: " + e.text(), body).text(),
+                    unrecognised(type, "error converting YAML to JSON: " + e.text(), body)
+                            .text(),
                     List.of(new ApiException.Cause("FieldValueInvalid", exact, "")));
         }
         DecodingErrors problems = new DecodingErrors();

@@ -60,7 +60,11 @@ class YamlDecodingTest {
     @Test
     void emptyDocumentsDoNotCount() {
         String body = "---\n# first\n---\nmetadata: {name: a}\n---\n# last\n---\n";
-        assertThat(decode(body, FieldValidation.STRICT).object().at("/metadata/name").asText()).isEqualTo("a");
+        assertThat(decode(body, FieldValidation.STRICT)
+                        .object()
+                        .at("/metadata/name")
+                        .asText())
+                .isEqualTo("a");
     }
 
     private ApiException.Cause cause(String body) {
