@@ -109,7 +109,7 @@ class ITRejoin {
         Identity before = identity("k03");
         List<String> foreign = printed();
         foreign.set(foreign.size() - 1, "sha256:" + "ab".repeat(32));
-        assertThat(rejoin("k03", foreign).errors()).contains("has another CA", "reset --keep-volumes");
+        assertThat(rejoin("k03", foreign).errors()).contains("has another CA", "troupe reset and troupe join");
 
         assertThat(rejoin("k03", printed()).exitCode()).isZero();
         assertThat(identity("k03").key()).isNotEqualTo(before.key());

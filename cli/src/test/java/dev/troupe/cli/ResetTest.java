@@ -2,19 +2,21 @@ package dev.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.backup.BackupKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code troupe reset} does to local volumes. */
+/** What {@code troupe reset} does to local volumes and backups. */
 @SuppressWarnings("NullAway.Init") // JUnit sets the folder before each test
 class ResetTest {
     private static final List<String> VOLUMES =
@@ -69,7 +71,7 @@ class ResetTest {
         InputStream keyboard = System.in;
         System.setIn(new ByteArrayInputStream("\n".getBytes(StandardCharsets.UTF_8)));
         try {
-            Terminal.Outcome asked = run("reset");
+            Terminal.Outcome asked = run("reset", "--delete-data");
             assertThat(asked.exitCode()).isEqualTo(1);
             assertThat(asked.output())
                     .containsSubsequence("DELETES these local volumes", "pvc-image (", "pvc-folder (", "[y/N]")
@@ -79,7 +81,7 @@ class ResetTest {
         }
         assertVolumesAreWhole();
 
-        assertThat(run("reset", "--force").output()).contains("pvc-image", "pvc-folder");
+        assertThat(run("reset", "--force", "--delete-data").output()).contains("pvc-image", "pvc-folder");
         assertThat(data()).doesNotExist();
     }
 
@@ -96,6 +98,33 @@ class ResetTest {
         Terminal.Outcome again = init();
         assertThat(again.exitCode()).isZero();
         assertThat(again.output()).doesNotContain("DirAvailable");
+        assertVolumesAreWhole();
+    }
+
+    @Test
+    void keepsVolumesAndBackupsWithTheirKeyByDefault() throws IOException {
+        write("backups/full");
+        BackupKey key = BackupKey.ofCluster(root.resolve("etc/pki"));
+        Path keyFile = data().resolve("backup-keys/" + key.cluster() + ".key");
+
+        assertThat(run("reset", "--force").output()).contains("volumes stay", keyFile.toString());
+        assertVolumesAreWhole();
+        assertThat(data().resolve("backups/full")).hasContent("precious");
+        assertThat(BackupKey.read(keyFile).text()).isEqualTo(key.text());
+        assertThat(Files.getPosixFilePermissions(keyFile)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(root.resolve("etc")).doesNotExist();
+        assertThat(init().output()).doesNotContain("DirAvailable");
+
+        assertThat(run("reset", "--force").exitCode()).isZero();
+        assertThat(BackupKey.read(keyFile).text()).isEqualTo(key.text());
+        assertThat(run("reset", "--force", "--delete-data").exitCode()).isZero();
+        assertThat(data()).doesNotExist();
+    }
+
+    @Test
+    void refusesToKeepAndDeleteAtOnce() {
+        assertThat(run("reset", "--force", "--delete-data", "--keep-volumes").errors())
+                .contains("--delete-data cannot be used with");
         assertVolumesAreWhole();
     }
 

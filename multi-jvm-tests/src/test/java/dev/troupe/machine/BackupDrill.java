@@ -84,7 +84,7 @@ final class BackupDrill {
         control.run("systemctl", "disable", "troupe");
         control.cutPower();
         control.start();
-        run("troupe reset --force");
+        run("troupe reset --force --delete-data");
         assertThat(control.file("/etc/troupe/pki")).doesNotExist();
         String options = "init --node-name=new --apiserver-advertise-address=" + control.address();
         assertThat(recovery("All control nodes are lost").with("init", options).follow(shell))

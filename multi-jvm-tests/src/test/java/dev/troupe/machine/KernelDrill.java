@@ -273,7 +273,7 @@ final class KernelDrill {
 
     /** The machines change their roles, because a worker starts sooner. */
     private void joinsWithTheMachinesContainerd() throws IOException {
-        String reset = "systemctl disable --now troupe; troupe reset --force";
+        String reset = "systemctl disable --now troupe; troupe reset --force --delete-data";
         peer.run("sh", "-ec", reset + "; troupe init; systemctl enable --now troupe");
         Files.writeString(kubeconfig, peer.run("cat", "/etc/troupe/admin.conf"));
         vm.run(reset + """

@@ -293,14 +293,14 @@ public final class MachineOptions {
         if (cri.isEmpty()) {
             further.add(RuntimeChecks.overlays(machine.layout().containerd()));
         }
-        boolean onlyVolumes = new Reset(machine.layout()).besideVolumes().isEmpty();
+        boolean onlyKeptData = new Reset(machine.layout()).besideKeptData().isEmpty();
         PreflightReport report = Preflight.run(
                 new Preflight.Purpose.Node(
                         machine.control(),
                         machine.runsContainers(),
                         apiPort,
                         newFiles,
-                        onlyVolumes ? List.of() : List.of(machine.layout().data()),
+                        onlyKeptData ? List.of() : List.of(machine.layout().data()),
                         cri),
                 machine.runsContainers() ? further : List.of(),
                 Set.copyOf(ignored));

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 /** {@code troupe reset}. */
 @Command(
         name = "reset",
-        description = "Removes what init or join wrote here, and this node's containers and data.",
+        description = "Removes what init or join wrote here, and this node's containers and database. Its local volumes"
+                + " and backups stay.",
         mixinStandardHelpOptions = true)
 public final class ResetCommand implements Callable<Integer> {
     @Mixin
@@ -34,19 +35,25 @@ public final class ResetCommand implements Callable<Integer> {
             description = "Only stops the containers and the embedded database of a stopped node; removes nothing.")
     private boolean keepData;
 
-    @Option(
-            names = "--keep-volumes",
-            description =
-                    "Keeps the local volumes. Their pods find them when the machine joins again under the same name.")
+    @Option(names = "--keep-volumes", description = "Keeps the local volumes, which is the default.")
     private boolean keepVolumes;
+
+    @Option(
+            names = "--delete-data",
+            description = "Also deletes the local volumes, and the node's backups with their key.")
+    private boolean deleteData;
 
     @Override
     public Integer call() throws IOException {
+        if (deleteData && (keepData || keepVolumes)) {
+            throw new IllegalArgumentException("--delete-data cannot be used with --keep-data or --keep-volumes");
+        }
         NodeDirectories layout = where.layout();
         Reset reset = new Reset(layout);
-        List<Path> remains = reset.remains(keepVolumes);
+        List<Path> remains = reset.remains(deleteData);
         if (remains.isEmpty()) {
             System.out.println("There are no files of a node in " + layout.config() + " and " + layout.data() + ".");
+            nameData(reset.volumes(), reset.backups());
             return 0;
         }
         reset.running().ifPresent(pid -> {
@@ -61,12 +68,15 @@ public final class ResetCommand implements Callable<Integer> {
             System.out.println("This stops this node's containers and removes:");
             remains.forEach(path -> System.out.println("  " + path));
         }
-        nameData(reset.volumes(), layout.data().resolve("backups"));
+        nameData(reset.volumes(), reset.backups());
         if (!force && !confirmed()) {
             System.err.println("Nothing was removed.");
             return 1;
         }
-        reset.run(keepVolumes);
+        if (!deleteData) {
+            reset.saveBackupKey().ifPresent(file -> System.out.println("The key of the backups is in " + file + '.'));
+        }
+        reset.run(deleteData);
         System.out.println("This machine is not a node any more. Its Node object and its number stay in the cluster:"
                 + " kubectl delete node NAME");
         return 0;
@@ -76,14 +86,18 @@ public final class ResetCommand implements Callable<Integer> {
     private void nameData(List<Path> volumes, Path backups) {
         if (!volumes.isEmpty()) {
             System.out.println(
-                    keepVolumes
-                            ? "These local volumes stay:"
-                            : "This DELETES these local volumes, which may be in no backup. --keep-volumes keeps them, and"
-                                    + " kubectl get pv shows their claims:");
+                    deleteData
+                            ? "This DELETES these local volumes, which may be in no backup. kubectl get pv shows their claims:"
+                            : "These local volumes stay, and --delete-data deletes them:");
             volumes.forEach(path -> System.out.println("  " + path.getFileName() + " (" + path + ')'));
         }
         if (Files.isDirectory(backups)) {
-            System.out.println("This deletes the node's own backups in " + backups + '.');
+            System.out.println(
+                    deleteData
+                            ? "This DELETES the node's own backups in " + backups + '.'
+                            : "The node's backups stay in " + backups
+                                    + ". They contain the cluster's CA and Secrets, so use"
+                                    + " --delete-data before you give the machine away.");
         }
     }
 

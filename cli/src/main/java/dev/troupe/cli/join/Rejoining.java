@@ -39,7 +39,7 @@ public final class Rejoining {
     private static final String ROLES = "pekko.cluster.roles";
     private static final String NODE_ROLES = "troupe.node.roles";
     private static final String ANEW =
-            " Run troupe reset --keep-volumes and troupe join, which restarts its pods and keeps its volumes";
+            " Run troupe reset and troupe join, which restarts its pods and keeps its volumes";
 
     /** The settings that the cluster's answer decides. */
     private static final List<String> OF_THE_CLUSTER = List.of(

@@ -1,8 +1,10 @@
 package dev.troupe.cli.join;
 
 import dev.troupe.apicommands.access.NodeDirectories;
+import dev.troupe.backup.BackupKey;
 import dev.troupe.dns.StandInProcess;
 import dev.troupe.host.file.CrictlConfig;
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.host.file.KubeletLink;
 import dev.troupe.ingresscontrollers.proxy.ProxyProcess;
@@ -18,6 +20,7 @@ import dev.troupe.node.pod.SystemdSlices;
 import dev.troupe.nodeprocess.network.HostNetwork;
 import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.database.EmbeddedPostgres;
+import dev.troupe.pki.CaFiles;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.bgp.adapter.BirdProcess;
 import dev.troupe.storage.LocalVolumeFiles;
@@ -33,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Removes the files of {@code init} or {@code join}, and all that the node has created since. */
+/** Removes the files of {@code init} or {@code join}, and what the node has created since. Volumes and backups go only on request. */
 public final class Reset {
     private static final Path PROCESSES = Path.of("/proc");
 
@@ -48,17 +51,45 @@ public final class Reset {
         return new LocalVolumeFiles(layout.pods()).contents();
     }
 
-    /** What the data folder contains beside the local volumes. */
-    public List<Path> besideVolumes() throws IOException {
+    /** The folder of a control node's own backups. */
+    public Path backups() {
+        return layout.data().resolve("backups");
+    }
+
+    /** The keys lie beside the backups, so that a copy of the backups does not include them. */
+    private Path backupKeys() {
+        return layout.data().resolve("backup-keys");
+    }
+
+    /**
+     * Saves the key of the node's backups, which is otherwise lost with the CA.
+     *
+     * @return its file; empty if the node has no backups or no key
+     */
+    public Optional<Path> saveBackupKey() throws IOException {
+        boolean hasKey = Files.exists(layout.pki().resolve(CaFiles.KEY))
+                || Files.exists(layout.pki().resolve(CaFiles.BACKUP_KEY));
+        if (!hasKey || !Files.isDirectory(backups())) {
+            return Optional.empty();
+        }
+        BackupKey key = BackupKey.ofCluster(layout.pki());
+        Path file = backupKeys().resolve(key.cluster() + ".key");
+        DurableFiles.createDirectories(backupKeys());
+        DurableFiles.write(file, DurableFiles.Access.PRIVATE, key.text());
+        return Optional.of(file);
+    }
+
+    /** What the data folder contains beside the local volumes, the backups and their keys. */
+    public List<Path> besideKeptData() throws IOException {
         List<Path> others = new ArrayList<>(LocalVolumeFiles.entries(layout.data()));
-        others.remove(layout.pods());
+        others.removeAll(List.of(layout.pods(), backups(), backupKeys()));
         others.addAll(LocalVolumeFiles.entries(layout.pods()));
         others.removeAll(new LocalVolumeFiles(layout.pods()).roots());
         return others;
     }
 
     /** The existing files that would be removed. */
-    public List<Path> remains(boolean keepVolumes) throws IOException {
+    public List<Path> remains(boolean deleteData) throws IOException {
         Stream<Path> ofWatchdog = Stream.of("watchdog.sh", "watchdog.pid", "lease.until", ShutdownSocket.NAME)
                 .map(layout.run()::resolve);
         Stream<Path> ofNode = Stream.of(
@@ -68,7 +99,7 @@ public final class Reset {
                 layout.pki(),
                 layout.readyFile(),
                 layout.leasePipe());
-        Stream<Path> data = keepVolumes ? besideVolumes().stream() : Stream.of(layout.data());
+        Stream<Path> data = deleteData ? Stream.of(layout.data()) : besideKeptData().stream();
         return Stream.concat(Stream.concat(ofNode, data), ofWatchdog)
                 .filter(path -> Files.exists(path, LinkOption.NOFOLLOW_LINKS))
                 .toList();
@@ -158,13 +189,13 @@ public final class Reset {
     }
 
     /** Stops and removes the files. What cannot be stopped keeps its files, so that the next attempt finds it. */
-    public void run(boolean keepVolumes) throws IOException {
+    public void run(boolean deleteData) throws IOException {
         stop();
         Path containerd = layout.containerd();
         if (Files.exists(containerd)) {
             new ContainerdProcess(ContainerdSettings.ofThisHost(containerd)).purge();
         }
-        for (Path path : remains(keepVolumes)) {
+        for (Path path : remains(deleteData)) {
             FileTrees.deleteOrEmpty(path);
         }
         // A folder that others use too keeps their files.

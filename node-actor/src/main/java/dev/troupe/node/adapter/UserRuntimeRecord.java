@@ -54,7 +54,7 @@ public record UserRuntimeRecord(String node, Path socket, String name, Path cniC
             throw new IOException(
                     "the pods of this node are in "
                             + noted.map(path -> "the runtime at " + path).orElse("its own containerd")
-                            + ", so troupe.cri.socket cannot change; set it back, or drain the node, run troupe reset --keep-volumes and join again");
+                            + ", so troupe.cri.socket cannot change; set it back, or drain the node, run troupe reset and join again");
         }
     }
 

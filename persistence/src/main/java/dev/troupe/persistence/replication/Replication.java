@@ -169,7 +169,7 @@ public final class Replication {
     static String removed(ReplicationSettings settings) {
         return settings.name() + " was removed from the journal's members. To make it one again, delete "
                 + settings.directory()
-                + " and start it; to take the machine out of the cluster, run troupe reset --keep-volumes";
+                + " and start it; to take the machine out of the cluster, run troupe reset";
     }
 
     /** Whether a node without a database would copy that of another member. */
