@@ -16,7 +16,7 @@ class ITUndoOfAddOns {
             "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: %s, ownerReferences: [%s]}, stringData: {k: six}}";
 
     @Test
-    void aPrunedNamespaceAndAPrunedOwnerComeBackWithSecretsAndVolumes() throws Exception {
+    void aNamespaceStaysAndAPrunedOwnerComesBackWithSecretsAndVolumes() throws Exception {
         try (UndoCluster cluster = new UndoCluster("troupe.keep-deleted.secrets=0s")) {
             UndoCluster.User admin = cluster.admin;
             ObjectMetaView node = ObjectMetaView.of(admin.get("Node", "", "k01").body());
@@ -41,25 +41,22 @@ class ITUndoOfAddOns {
             admin.apply("test", SECRET.formatted("db", "shop", ""));
             admin.apply("test", """
                     {apiVersion: v1, kind: PersistentVolumeClaim,
-                     metadata: {name: data, namespace: shop, annotations: {volume.kubernetes.io/selected-node: k01}},
-                     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}""");
+                     metadata: {name: data, namespace: default, annotations: {volume.kubernetes.io/selected-node: k01},
+                      ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s}]},
+                     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}""".formatted(owner));
             String volume = boundVolume(admin);
             long before = cluster.now();
 
             Files.delete(file);
-            admin.awaitGone("Namespace", "", "shop");
+            admin.awaitGone("PersistentVolumeClaim", "default", "data");
             admin.awaitGone("Secret", "default", "owned");
             admin.delete("Secret", "default", "other");
             assertThat(admin.api.get("/troupe/kept").send().text())
-                    .contains("\"owned\"", "\"db\"")
+                    .contains("\"owned\"")
                     .doesNotContain("\"other\"");
 
-            for (String what : new String[] {"namespace/shop", "-n default --exclude secret/other --to " + before}) {
-                Terminal.Outcome undone = admin.undo(what + " --yes");
-                assertThat(undone.exitCode())
-                        .as(undone.output() + undone.errors())
-                        .isZero();
-            }
+            Terminal.Outcome undone = admin.undo("-n default --exclude secret/other --yes --to " + before);
+            assertThat(undone.exitCode()).as(undone.output() + undone.errors()).isZero();
             assertThat(admin.get("Secret", "shop", "db").body().at("/data/k").asText())
                     .isEqualTo("c2l4");
             assertThat(admin.get("Secret", "default", "owned")
@@ -74,7 +71,8 @@ class ITUndoOfAddOns {
     private static String boundVolume(UndoCluster.User admin) {
         JsonNode claim = await().atMost(UndoCluster.TIMEOUT)
                 .until(
-                        () -> admin.get("PersistentVolumeClaim", "shop", "data").body(),
+                        () -> admin.get("PersistentVolumeClaim", "default", "data")
+                                .body(),
                         found -> found.at("/status/phase").asText().equals("Bound"));
         return claim.at("/spec/volumeName").asText();
     }

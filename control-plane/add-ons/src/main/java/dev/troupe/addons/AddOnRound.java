@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>It stores each file's inventory before it applies the file, so that no object is forgotten after a crash.
  *   <li>It reads the inventories again. Of two nodes that give up an object at the same time, at least one sees that both have.
  *   <li>It applies each object, unless a newer file has it with another content.
- *   <li>It deletes the objects that it has seen leave their files, and that no file of any node has any more.
+ *   <li>It deletes the objects that it has seen leave their files, and that no file of any node has any more. Those that
+ *       hold data are only reported.
  * </ol>
  */
 final class AddOnRound {
@@ -166,7 +167,7 @@ final class AddOnRound {
         Map<String, Inventory.Item> remaining = new TreeMap<>();
         for (Inventory.Item item : inventory.leaving().values()) {
             boolean isWanted = Inventory.deciding(item.id(), all).isPresent();
-            if (!isWanted && !attempt(inventory.file(), addOn.stored(), () -> delete(item, all))) {
+            if (!isWanted && !attempt(inventory.file(), addOn.stored(), () -> delete(item))) {
                 remaining.put(item.id(), item);
             }
         }
@@ -179,21 +180,19 @@ final class AddOnRound {
     }
 
     /** Deletes the object if an add-on has created it. */
-    private void delete(Inventory.Item item, List<Inventory> all) throws IOException {
+    private void delete(Inventory.Item item) throws IOException {
         JsonNode present = api.find(item.path()).filter(AddOnApi::isMarked).orElse(null);
         if (present == null) {
             return;
+        }
+        if (item.holdsData()) {
+            throw new IllegalStateException(item.path() + " is not deleted, because data would go with it. Delete it"
+                    + " with kubectl, or remove its annotation " + Inventory.LABEL + " to keep it");
         }
         for (FileReading reading : readings.values()) {
             if (reading.mayHave(item)) {
                 throw new IllegalStateException(item.path() + " is not deleted, because it may have moved to "
                         + reading.file().name() + ", which has an error. Mend or remove that file");
-            }
-        }
-        for (Inventory other : all) {
-            if (other.wanted().keySet().stream().anyMatch(item::contains)) {
-                throw new IllegalStateException(item.path() + " is not deleted, because " + other.file() + " on "
-                        + other.node() + " has objects that would go with it");
             }
         }
         safekeeping.prepare(item);

@@ -17,8 +17,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -42,7 +42,15 @@ record Inventory(
     static final String LABEL = "troupe.dev/add-on";
     static final String NAMESPACE = "kube-system";
 
-    private static final String DEFINITIONS = "apiextensions.k8s.io/customresourcedefinitions/";
+    /** The ids of objects without their namespaces and names. */
+    private static final Set<String> WITH_DATA = Set.of(
+            "/namespaces",
+            "/persistentvolumeclaims",
+            "/persistentvolumes",
+            "apiextensions.k8s.io/customresourcedefinitions",
+            "snapshot.storage.k8s.io/volumesnapshots",
+            "snapshot.storage.k8s.io/volumesnapshotcontents");
+
     private static final int READABLE_CHARS = 40;
     private static final int DIGEST_CHARS = 16;
 
@@ -58,14 +66,9 @@ record Inventory(
             return URLDecoder.decode(id.substring(id.lastIndexOf('/') + 1), StandardCharsets.UTF_8);
         }
 
-        /** Whether deleting this object, a Namespace or a definition, deletes the one with that id. */
-        boolean contains(String other) {
-            String[] kind = name().split("\\.", 2);
-            if (id.startsWith(DEFINITIONS) && kind.length == 2) {
-                return other.matches(
-                        Pattern.quote(kind[1]) + "(/namespaces/[^/]+)?/" + Pattern.quote(kind[0]) + "/[^/]+");
-            }
-            return id.equals("/namespaces/" + name()) && other.startsWith(id + '/', other.indexOf('/'));
+        /** Whether it is a Namespace, a definition, a claim, a volume or a snapshot. */
+        boolean holdsData() {
+            return WITH_DATA.contains(id.replaceFirst("/namespaces/[^/]+/", "/").replaceFirst("/[^/]+$", ""));
         }
     }
 

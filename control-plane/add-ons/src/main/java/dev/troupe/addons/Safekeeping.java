@@ -87,12 +87,11 @@ final class Safekeeping {
         return new Inventory.Item(id, CORE + id, "");
     }
 
-    /** Whether one of the objects is the doomed one, lies in it, or belongs to one that does. */
+    /** Whether one of the objects is the doomed one, or belongs to it. */
     private boolean goWith(List<Inventory.Item> objects, Inventory.Item doomed, Set<String> visited)
             throws IOException {
         for (Inventory.Item object : objects) {
             if (object.id().equals(doomed.id())
-                    || doomed.contains(object.id())
                     || (visited.add(object.id()) && goWith(owners(object), doomed, visited))) {
                 return true;
             }

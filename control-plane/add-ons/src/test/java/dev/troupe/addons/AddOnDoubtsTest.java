@@ -163,19 +163,35 @@ class AddOnDoubtsTest extends AddOnsFixture {
         assertEvent("/configmaps/two is not deleted", "b.yaml");
     }
 
-    @Test
-    void aNamespaceStaysWhileAnotherFileHasObjectsInIt() throws IOException {
-        write("n1/shop.yaml", 0, "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
-        write("n2/a.yaml", 0, map("one, namespace: shop", "x"));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            namespaces | '' | shop | {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+            persistentvolumeclaims | default | data | {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, \
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+            persistentvolumes | '' | disk | {apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, \
+            spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Mi}, hostPath: {path: /srv/disk}}}
+            customresourcedefinitions.apiextensions.k8s.io | '' | gears.example.com | {apiVersion: apiextensions.k8s.io/v1, \
+            kind: CustomResourceDefinition, metadata: {name: gears.example.com}, spec: {group: example.com, scope: Cluster, \
+            names: {kind: Gear, plural: gears}, versions: [{name: v1, served: true, storage: true, \
+            schema: {openAPIV3Schema: {type: object}}}]}}
+            """)
+    void anObjectThatHoldsDataOutlivesItsFile(String resource, String namespace, String name, String manifest)
+            throws IOException {
+        ResourceKey key = new ResourceKey(resource, namespace, name);
+        write("n1/a.yaml", 0, manifest + '\n' + map("one", "x"));
         settle();
-        move("n1/shop.yaml", "shop");
+        move("n1/a.yaml", "a");
         settle();
-        assertEvent("/namespaces/shop is not deleted", "a.yaml on n2");
-        assertThat(control.cluster
-                        .existing(ResourceKey.clusterScoped("namespaces", "shop"))
-                        .header()
-                        .terminating())
-                .isFalse();
+        assertThat(maps()).isEmpty();
+        assertThat(control.cluster.existing(key).header().terminating()).isFalse();
+        assertEvent('/' + name + " is not deleted", "kubectl");
+
+        control.cluster.edit(key, tree -> Json.child(tree, "metadata").remove("annotations"));
+        settle();
+        assertThat(control.cluster.committed("configmaps"))
+                .as("the inventory is gone")
+                .isEmpty();
+        assertThat(control.cluster.existing(key).header().terminating()).isFalse();
     }
 
     @Test

@@ -41,6 +41,9 @@ class ITAddOns {
 
         Files.delete(file);
 
+        workspace.awaitTrue(() -> workspace.api().get(sprocket).code() == 404);
+        assertThat(workspace.api().get(definition).code()).isEqualTo(200);
+        workspace.api().delete(definition);
         workspace.awaitTrue(() -> workspace.api().get(definition).code() == 404);
     }
 }
