@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import dev.troupe.api.Warnings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds settings that are probably not read as they were meant. The defaults tell which names exist and what kind of value
- * each has. Almost all findings are warnings, because a node must start with the file that it started with before an upgrade.
+ * each has. Most findings are warnings, because a node must start with the file that it started with before an upgrade.
+ * A number that cannot have been meant in milliseconds or bytes is refused, because it can erase the history.
  */
 public final class SettingsCheck {
     private static final String OWN = "troupe";
@@ -46,8 +48,18 @@ public final class SettingsCheck {
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final Pattern WHOLE = Pattern.compile("-?\\d+");
 
-    /** A smaller size without a unit was hardly meant in bytes. */
-    private static final int FEW_BYTES = 1024;
+    /** These times say when data is deleted. Less than an hour in milliseconds was meant in days, hours or seconds. */
+    private static final List<String> RETENTIONS =
+            own("api.audit.max-age node.image-maximum-gc-age persistence.history.retention");
+
+    /** Another time without a unit was not meant in milliseconds if its default is so many times longer. */
+    private static final int TIME_FACTOR = 100;
+
+    /** A size without a unit was not meant in bytes if its default is so many times larger. */
+    private static final int SIZE_FACTOR = 1000;
+
+    private static final long KIBIBYTE = 1 << 10;
+    private static final long MEBIBYTE = 1 << 20;
 
     /** Pekko has many settings without a default, so only names this near to a known one count as misspelt. */
     private static final int SLIP = 2;
@@ -90,7 +102,7 @@ public final class SettingsCheck {
      * A line for each finding, with its place. No line contains the value of an unknown setting.
      *
      * @param settings a node's file and the JVM's properties, with the defaults
-     * @throws IllegalArgumentException for a time that needs a unit and has none
+     * @throws IllegalArgumentException for a time or size that needs a unit and has none
      */
     public List<String> warnings(Config settings) {
         List<String> warnings = new ArrayList<>();
@@ -145,19 +157,25 @@ public final class SettingsCheck {
             return Optional.empty();
         }
         String usual = text(defaults, path);
+        double number = Double.parseDouble(value);
+        boolean isOwn = path.startsWith(OWN + '.');
         String given = " = " + value;
         if (TIME.matcher(usual).matches()) {
             String advice = "; write it as the default is written, " + usual + ", with ms, s, m, h or d";
-            if (path.startsWith(OWN + '.') && !MILLISECONDS_ACCEPTED.contains(path)) {
+            boolean isTooShort = number > 0 && number < fewestMilliseconds(path);
+            if (isOwn && (isTooShort || !MILLISECONDS_ACCEPTED.contains(path))) {
                 throw new IllegalArgumentException(place + given + " has no unit" + advice);
             }
             return Optional.of(given + " has no unit and is read as milliseconds" + advice);
         }
-        if (SIZE.matcher(usual).matches() && Double.parseDouble(value) < FEW_BYTES) {
-            return Optional.of(
-                    given + " has no unit and is read as bytes; write it as the default is written, " + usual);
+        if (SIZE.matcher(usual).matches() && number < fewestBytes(path)) {
+            String advice = "; write it as the default is written, " + usual;
+            if (isOwn && number > 0) {
+                throw new IllegalArgumentException(place + given + " has no unit" + advice);
+            }
+            return Optional.of(given + " has no unit and is read as bytes" + advice);
         }
-        boolean counts = path.startsWith(OWN + '.')
+        boolean counts = isOwn
                 && !defaults.getIsNull(path)
                 && defaults.getValue(path).valueType() == ConfigValueType.NUMBER
                 && WHOLE.matcher(usual).matches();
@@ -165,6 +183,17 @@ public final class SettingsCheck {
                 ? Optional.of(
                         given + " is read as " + settings.getLong(path) + "; write a whole number without a point")
                 : Optional.empty();
+    }
+
+    private long fewestMilliseconds(String path) {
+        return RETENTIONS.contains(path)
+                ? Duration.ofHours(1).toMillis()
+                : defaults.getDuration(path).toMillis() / TIME_FACTOR;
+    }
+
+    private long fewestBytes(String path) {
+        long byDefault = defaults.getBytes(path);
+        return byDefault == 0 ? MEBIBYTE : Math.max(KIBIBYTE, byDefault / SIZE_FACTOR);
     }
 
     /** A value as it was written; empty unless it is a text or a number. */

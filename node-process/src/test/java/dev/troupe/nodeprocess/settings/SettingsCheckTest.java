@@ -46,9 +46,9 @@ class SettingsCheckTest {
             troupe.machine.adress = a              | the nearest is troupe.machine.address
             troupe.node.lables.zone = a            | the nearest is troupe.node.labels.zone
             pekko.loglevl = DEBUG                  | the nearest is pekko.loglevel
-            troupe.api.audit.max-age = 30          | = 30 has no unit and is read as milliseconds
+            troupe.api.audit.max-age = 86400000    | = 86400000 has no unit and is read as milliseconds
             pekko.cluster.gossip-interval = 1      | = 1 has no unit and is read as milliseconds
-            troupe.api.audit.max-size = 100        | = 100 has no unit and is read as bytes
+            troupe.scheduler.first-backoff = 100   | = 100 has no unit and is read as milliseconds
             troupe.api.limits.connections = 4.000  | = 4.000 is read as 4;
             """)
     void aDoubtfulSettingIsReportedWithItsLine(String setting, String finding) throws IOException {
@@ -58,6 +58,24 @@ class SettingsCheckTest {
                 .asString()
                 .startsWith("line 2: " + setting.split(" ", 2)[0])
                 .contains(finding);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "troupe.persistence.history.retention = 30",
+                "troupe.persistence.history.retention = 2592000",
+                "troupe.api.audit.max-age = 30",
+                "troupe.node.image-maximum-gc-age = 86400",
+                "troupe.lease.margin = 2",
+                "troupe.persistence.history.max-size = 10",
+                "troupe.persistence.history.max-size = 5000",
+                "troupe.api.audit.max-size = 100"
+            })
+    void aNumberThatCannotMeanMillisecondsOrBytesIsRefused(String setting) {
+        assertThatThrownBy(() -> read(MACHINE + setting, StandardCharsets.UTF_8))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("line 2: " + setting + " has no unit");
     }
 
     @Test
