@@ -102,7 +102,7 @@ class ITUndo {
             if (round % 4 == 3) {
                 bob.delete("Namespace", "", "random");
             }
-            String plan = ends(0, admin.undo("-n random --yes --to " + moment));
+            String plan = ends(0, admin.undo("-n random --yes --delete-data --to " + moment));
             assertThat(changes.state()).as("seed %d:%n%s", seed, plan).isEqualTo(states.get(moment));
             assertThat(ends(0, admin.undo("-n random --to " + moment))).contains("Nothing to undo.");
         }
@@ -148,7 +148,7 @@ class ITUndo {
         bob.patch("ConfigMap", "user", "c", "{data: {b: bob, c: bob}}");
         bob.patch("ConfigMap", "user", "shared", "{data: {b: bob}}");
 
-        String text = ends(3, admin.undo("--user alice --yes --since " + since));
+        String text = ends(3, admin.undo("--user alice --yes --delete-data --since " + since));
 
         assertThat(text)
                 .contains(
@@ -221,7 +221,7 @@ class ITUndo {
         alice.patch("ConfigMap", "replaced", "c", "{immutable: true, data: {a: new}}");
         alice.namespace("guarded");
         alice.apply("test", MAP.formatted("c", "guarded", ""));
-        String command = "--yes --user alice --since " + since;
+        String command = "--yes --delete-data --user alice --since " + since;
         refuse(
                 "guard",
                 "CREATE, DELETE",
@@ -230,7 +230,10 @@ class ITUndo {
                         + " : request.namespace == 'replaced' && !(has(request.dryRun) && request.dryRun))");
         awaitGuard(true);
 
+        assertThat(ends(3, admin.undo("--dry-run --user alice --since " + since)))
+                .contains("Conflict: namespaces/guarded: it is skipped");
         assertThat(ends(1, admin.undo(command)))
+                .contains(" --delete-data")
                 .contains(
                         "Refused: configmaps/replaced/c: it was deleted, but not created again",
                         "Refused: namespaces/guarded: it is not deleted, because it would take configmaps/guarded/c");

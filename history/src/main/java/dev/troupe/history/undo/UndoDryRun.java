@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.view.OwnerReferenceView;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import dev.troupe.undoplanner.plan.Action;
+import dev.troupe.undoplanner.plan.DataGuard;
 import dev.troupe.undoplanner.plan.Derivation;
 import dev.troupe.undoplanner.plan.Hazards;
 import dev.troupe.undoplanner.plan.Note;
@@ -37,17 +38,19 @@ final class UndoDryRun {
     private final FormerVolumes volumes;
     private final StepWriter trial;
     private final UndoPlan plan;
+    private final DataGuard guard;
     private final List<Note> notes;
     private final Set<ResourceKey> created;
 
     /** Claims whose volumes only somebody else can return, and the steps that need them. */
     private final List<Step> heldBack = new ArrayList<>();
 
-    UndoDryRun(UndoApi api, FormerVolumes volumes, Duration timeout, UndoPlan plan) {
+    UndoDryRun(UndoApi api, FormerVolumes volumes, Duration timeout, UndoPlan plan, DataGuard guard) {
         this.api = api;
         this.volumes = volumes;
         this.trial = new StepWriter(api, volumes, timeout, true);
         this.plan = plan;
+        this.guard = guard;
         this.notes = new ArrayList<>(plan.notes());
         this.created = plan.steps().stream()
                 .filter(step -> step.action() == Action.CREATE)
@@ -118,6 +121,11 @@ final class UndoDryRun {
                     .filter(rest -> !JsonEquality.same(wanted, step.base().declared()));
         }
         Step replacement = Hazards.named(step.with(Action.REPLACE, step.wanted()));
+        Optional<Note> refusal = guard.refusal(replacement);
+        if (refusal.isPresent()) {
+            notes.add(refusal.get());
+            return Optional.empty();
+        }
         return Optional.of(warned(replacement, trial.write(replacement, true, Map.of())));
     }
 

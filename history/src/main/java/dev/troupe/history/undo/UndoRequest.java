@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param volumes whether the undo of a namespace also replaces the data of its volumes
  * @param resume the revision at which an interrupted run with volumes was planned
  * @param pauseSync whether Argo CD and Flux are paused first
+ * @param deleteData whether steps that destroy data also run for objects that were not named
  */
 record UndoRequest(
         String object,
@@ -44,7 +45,8 @@ record UndoRequest(
         Duration timeout,
         boolean volumes,
         String resume,
-        boolean pauseSync) {
+        boolean pauseSync,
+        boolean deleteData) {
 
     /** @throws IllegalArgumentException if the options contradict each other, or select nothing */
     UndoRequest {
@@ -92,7 +94,8 @@ record UndoRequest(
                     GoDuration.parse(body.path("timeout").asText("2m")),
                     body.path("volumes").asBoolean(),
                     Json.text(body, "resume"),
-                    body.path("pauseSync").asBoolean());
+                    body.path("pauseSync").asBoolean(),
+                    body.path("deleteData").asBoolean());
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ApiException.badRequest(Failures.text(e));
         }
@@ -106,7 +109,7 @@ record UndoRequest(
                 value.isTextual();
             case "resume" -> value.isTextual();
             case "exclude" -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
-            case "yes", "volumes", "pauseSync" -> value.isBoolean();
+            case "yes", "volumes", "pauseSync", "deleteData" -> value.isBoolean();
             default -> throw new IllegalArgumentException("an undo has no option " + option.getKey());
         };
         if (!valid) {
@@ -128,7 +131,8 @@ record UndoRequest(
                 timeout,
                 volumes,
                 resume,
-                pauseSync);
+                pauseSync,
+                deleteData);
     }
 
     boolean hasPeriod() {

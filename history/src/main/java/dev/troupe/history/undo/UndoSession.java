@@ -12,6 +12,7 @@ import dev.troupe.protocol.history.UndoAnswer;
 import dev.troupe.protocol.history.moment.Moment;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.undoplanner.plan.Action;
+import dev.troupe.undoplanner.plan.DataGuard;
 import dev.troupe.undoplanner.plan.DeclaredState;
 import dev.troupe.undoplanner.plan.Exclusion;
 import dev.troupe.undoplanner.plan.Note;
@@ -84,7 +85,7 @@ final class UndoSession {
         this.volumes = new FormerVolumes(api, read.namespace());
         this.run = request.resume().isEmpty() ? Long.toString(read.head()) : request.resume();
         this.sync = new UndoSync(new GitOpsPast(parts, caller), request.pauseSync());
-        UndoPlan tried = sync.plan(new UndoDryRun(api, volumes, request.timeout(), plan).run(), read);
+        UndoPlan tried = sync.plan(new UndoDryRun(api, volumes, request.timeout(), plan, guard(read)).run(), read);
         data.plan(tried, run + ' ' + exactMoment, now);
         List<Note> notes =
                 Stream.concat(data.notes().stream(), tried.notes().stream()).toList();
@@ -96,7 +97,11 @@ final class UndoSession {
                 .filter(exclusion -> !data.knows(exclusion)
                         || read.timelines().values().stream().anyMatch(exclusion::matches))
                 .toList();
-        return UndoPlanner.plan(read.timelines(), read.selection(), ofObjects);
+        return UndoPlanner.plan(read.timelines(), read.selection(), ofObjects, guard(read));
+    }
+
+    private DataGuard guard(UndoHistory read) {
+        return new DataGuard(read.selection().object(), request.deleteData());
     }
 
     private void sayMoments(UndoSelection selection, Consumer<String> progress) {
@@ -198,6 +203,7 @@ final class UndoSession {
                 : words(Stream.concat(history.scope().stream(), Stream.of("--to", pinnedMoment())));
         return command
                 + (request.volumes() ? " --volumes" : "")
+                + (request.deleteData() ? " --delete-data" : "")
                 + (request.pauseSync() ? " --pause-sync" : "")
                 + (data.touchesData() ? " --resume " + run : "")
                 + request.exclusions().stream()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.undoplanner.plan.DataGuard;
 import dev.troupe.undoplanner.plan.Timeline;
 import dev.troupe.undoplanner.plan.UndoPlan;
 import dev.troupe.undoplanner.plan.UndoPlanner;
@@ -33,8 +34,13 @@ abstract class UndoRows {
                 .set("object", object));
     }
 
+    /** As with {@code --delete-data}. */
     UndoPlan undo(String user) {
-        return UndoPlanner.plan(Timeline.of(lines), new UndoSelection(0, Long.MAX_VALUE, user, null), List.of());
+        return UndoPlanner.plan(
+                Timeline.of(lines),
+                new UndoSelection(0, Long.MAX_VALUE, user, null),
+                List.of(),
+                new DataGuard(null, true));
     }
 
     static String spec(UndoPlan plan) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             Moment.HELP,
             "",
-            "Exits with 0 if all is back, with 3 if conflicts or losses remain, and with 1 if it has failed."
+            "Exits with 0 if all is back, with 3 if conflicts, losses or skipped steps remain, and with 1 if it has failed."
         })
 public final class UndoCommand implements Callable<Integer> {
     @Mixin
@@ -82,6 +82,11 @@ public final class UndoCommand implements Callable<Integer> {
             names = "--volumes",
             description = "With -n and --to: also takes the data of the namespace's volumes back to their snapshots.")
     private boolean volumes;
+
+    @Option(
+            names = "--delete-data",
+            description = "Also deletes namespaces, claims, Secrets and custom objects that you have not named.")
+    private boolean deleteData;
 
     @Option(names = "--pause-sync", description = "First pauses Argo CD or Flux, which would revert the undo.")
     private boolean pauseSync;
@@ -156,6 +161,9 @@ public final class UndoCommand implements Callable<Integer> {
         // Earlier servers refuse these options.
         if (volumes) {
             options.put("volumes", true);
+        }
+        if (deleteData) {
+            options.put("deleteData", true);
         }
         if (pauseSync) {
             options.put("pauseSync", true);

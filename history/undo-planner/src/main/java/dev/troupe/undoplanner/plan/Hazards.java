@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,16 @@ public final class Hazards {
                         .collect(Collectors.joining("; "));
         };
         return hazard.isEmpty() ? step : step.warning(hazard);
+    }
+
+    /** The data that a step may destroy; empty if there is none. */
+    static Optional<String> destruction(Step step) {
+        String hazard = switch (step.action()) {
+            case CREATE -> "";
+            case UPDATE -> ofUpdate(step);
+            case DELETE, REPLACE -> ofDeletion(step);
+        };
+        return Optional.of(hazard).filter(text -> !text.isEmpty());
     }
 
     private static String ofCreation(Step step) {

@@ -21,9 +21,18 @@ import org.jspecify.annotations.Nullable;
 public final class UndoPlanner {
     private UndoPlanner() {}
 
-    /** @throws IllegalArgumentException if an exclusion matches nothing: a typing error must not delete what was to stay */
+    /** Plans an undo that destroys no data, except that of the selected object. */
     public static UndoPlan plan(
             Map<ResourceKey, Timeline> timelines, UndoSelection selection, List<Exclusion> exclusions) {
+        return plan(timelines, selection, exclusions, new DataGuard(selection.object(), /* deleteData= */ false));
+    }
+
+    /** @throws IllegalArgumentException if an exclusion matches nothing: a typing error must not delete what was to stay */
+    public static UndoPlan plan(
+            Map<ResourceKey, Timeline> timelines,
+            UndoSelection selection,
+            List<Exclusion> exclusions,
+            DataGuard guard) {
         for (Exclusion exclusion : exclusions) {
             if (timelines.values().stream().noneMatch(exclusion::matches)) {
                 throw new IllegalArgumentException(
@@ -60,6 +69,7 @@ public final class UndoPlanner {
                 }
             }
         }
+        keepData(steps, guard, notes);
         keepWhatIsInUse(steps, timelines, notes);
         for (Step step : steps.values()) {
             StatefulClaims.lossOf(step, claim -> steps.containsKey(claim) || stays(timelines.get(claim)))
@@ -121,6 +131,15 @@ public final class UndoPlanner {
                         && reversal.concernsOnlyPresentObject()
                 ? reversal.step().filter(step -> step.action() == Action.UPDATE)
                 : Optional.empty();
+    }
+
+    private static void keepData(Map<ResourceKey, Step> steps, DataGuard guard, List<Note> notes) {
+        for (Step step : List.copyOf(steps.values())) {
+            guard.refusal(step).ifPresent(note -> {
+                steps.remove(step.key());
+                notes.add(note);
+            });
+        }
     }
 
     /** A namespace, a definition or an owner is not deleted if it would take objects with it that are to stay. */

@@ -7,6 +7,7 @@ import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
+import dev.troupe.undoplanner.plan.DataGuard;
 import dev.troupe.undoplanner.plan.DeclaredDifferences;
 import dev.troupe.undoplanner.plan.Recreation;
 import dev.troupe.undoplanner.plan.Step;
@@ -61,7 +62,10 @@ final class Undos {
         }
         long first = changesOfUsers.get(Math.max(0, changesOfUsers.size() - changes));
         UndoSelection selection = new UndoSelection(first - 1, journal.feed().head(), "", null);
-        return UndoPlanner.plan(Timeline.of(versions), selection, List.of()).steps().stream()
+        return UndoPlanner.plan(
+                        Timeline.of(versions), selection, List.of(), new DataGuard(null, /* deleteData= */ true))
+                .steps()
+                .stream()
                 .map(step -> request(step, options))
                 .toList();
     }
