@@ -77,6 +77,7 @@ public final class CommandRunner {
         table.find(name).ifPresentOrElse(command -> table.attach(command, root), () -> table.attachAll(root));
         commands.getHelpSectionMap().put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, table::describe);
         addHelp(commands);
+        commands.setExecutionStrategy(new PastGuard(System.getenv()));
         CommandLine kubectl = commands.getSubcommands().get("kubectl");
         if (kubectl != null) {
             kubectl.setStopAtPositional(true); // all arguments from the first one on are kubectl's
