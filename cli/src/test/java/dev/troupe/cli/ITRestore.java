@@ -45,6 +45,9 @@ class ITRestore {
 
             Path oldKey = replacesTheKey(node);
 
+            assertThat(initFromBackup(node).errors()).contains("still answers at localhost:" + node.port, "--force");
+            assertThat(node.etc("new")).doesNotExist();
+
             node.stopNode();
             comparesSurvivorsWithTheBackups(node);
             replacesTheNode(node);
@@ -113,11 +116,11 @@ class ITRestore {
                 .isFalse();
     }
 
-    private static void replacesTheNode(FirstNode node) throws Exception {
+    private static Terminal.Outcome initFromBackup(FirstNode node) throws Exception {
         String place = node.directory.toString();
         Path key = Files.writeString(
                 node.directory.resolve("key"), run(node, "backup", "key").output());
-        Terminal.Outcome made = Terminal.run(node.machine(
+        return Terminal.run(node.machine(
                 "new",
                 List.of(
                         "init",
@@ -125,6 +128,10 @@ class ITRestore {
                         "--from-backup=" + place,
                         "--backup-key=" + key,
                         "--apiserver-advertise-address=" + FirstNode.ADDRESS)));
+    }
+
+    private static void replacesTheNode(FirstNode node) throws Exception {
+        Terminal.Outcome made = initFromBackup(node);
         assertThat(made.exitCode()).as(made.errors()).isZero();
         assertThat(node.pki("new").resolve("ca.key"))
                 .hasSameBinaryContentAs(node.pki("k01").resolve("ca.key"));

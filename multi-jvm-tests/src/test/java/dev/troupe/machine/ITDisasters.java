@@ -255,10 +255,10 @@ class ITDisasters {
                 "cp", "-a", m1.file("/mnt/backups").toString(), m2.file("/mnt").toString());
         HostProgram.run(
                 "cp", m1.file("/srv/backup.key").toString(), m2.file("/srv").toString());
-        run(m2, "troupe reset --force --keep-volumes");
+        run(m2, "troupe reset --force");
 
         Runbook.of(PAGE, "All control nodes are lost")
-                .with("init", "init" + options(m2))
+                .with("init", "init --force" + options(m2))
                 .follow(shell(m2));
 
         assertGivesWay(m1);

@@ -11,6 +11,7 @@ import dev.troupe.backup.Download;
 import dev.troupe.cli.join.BackupInitialization;
 import dev.troupe.cli.join.Initialization;
 import dev.troupe.cli.join.NodeSettings;
+import dev.troupe.cli.join.Reset;
 import dev.troupe.cli.preflight.Check;
 import dev.troupe.cli.preflight.RangeChecks;
 import dev.troupe.cluster.bootstrap.NetworkPart;
@@ -172,6 +173,9 @@ public final class InitCommand implements Callable<Integer> {
     @Option(names = "--at", paramLabel = "MOMENT", description = "With --from-backup: the state at this time.")
     private @Nullable String at;
 
+    @Option(names = "--force", description = "With --from-backup: goes on although a former control node answers.")
+    private boolean force;
+
     @Mixin
     private NetworkPartOptions parts = new NetworkPartOptions();
 
@@ -193,7 +197,7 @@ public final class InitCommand implements Callable<Integer> {
             refuse(OF_THE_CLUSTER, "cannot be used with --from-backup, which takes it from the backup");
             return fromBackup(backup);
         }
-        refuse(List.of("--at", "--backup-key", "--s3-credentials"), "needs --from-backup");
+        refuse(List.of("--at", "--force", "--backup-key", "--s3-credentials"), "needs --from-backup");
         JoiningSettings network = newNetwork();
         NodeSettings.Machine first = firstMachine(network);
         RangeChecks ranges = rangeChecks(first, network);
@@ -220,13 +224,17 @@ public final class InitCommand implements Callable<Integer> {
     private int fromBackup(String name) throws IOException, SQLException {
         PointInTime moment = at == null ? null : HistoryQuery.resolve("--at", at);
         Path data = machine.layout().data();
-        if (Path.of(name).toAbsolutePath().normalize().startsWith(data)) {
+        Path folder = Path.of(name).toAbsolutePath().normalize();
+        if (folder.startsWith(data) && !folder.startsWith(new Reset(machine.layout()).backups())) {
             throw new IllegalArgumentException("move the backups out of " + data
                     + " first: init needs this folder empty, and troupe reset deletes it");
         }
         try (Archive archive = place.open(name, Optional.empty());
                 Download download = new Download(archive, moment)) {
             BackupInitialization cluster = new BackupInitialization(download);
+            if (!force) {
+                cluster.requireClusterGone();
+            }
             NodeSettings.Machine first = firstMachine(cluster.network());
             Initialization.Options options = options(first, cluster.network());
             return checked(options, rangeChecks(first, cluster.network()).warning(), () -> {

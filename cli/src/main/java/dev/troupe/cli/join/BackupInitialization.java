@@ -17,6 +17,7 @@ import dev.troupe.host.file.FileTrees;
 import dev.troupe.nodeprocess.settings.NodeFile;
 import dev.troupe.persistence.history.BackupFiles;
 import dev.troupe.persistence.history.Restoration;
+import dev.troupe.pki.Pem;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.storage.backup.RestoredCluster;
 import java.io.Closeable;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,18 @@ public final class BackupInitialization {
         return JoiningSettings.from(former);
     }
 
+    /** @throws IOException if the cluster still runs: the new node would take over its endpoint and backups, and stop it */
+    public void requireClusterGone() throws IOException {
+        Optional<ServerAddress> running = new FormerControlNodes(
+                        former, Pem.parseCertificates(download.files().authority()))
+                .findRunning();
+        if (running.isPresent()) {
+            throw new IOException("a control node of this cluster still answers at " + running.get()
+                    + ", and the restored cluster would stop it. To test the backup, use troupe backup verify."
+                    + " To replace the cluster, turn its control nodes off, or add --force");
+        }
+    }
+
     /**
      * Restores the journal, and writes all files. After a failure it can be repeated.
      *
@@ -69,7 +83,7 @@ public final class BackupInitialization {
             throws IOException, SQLException {
         NodeDirectories layout = options.machine().layout();
         if (Files.exists(layout.pki().resolve("ca.crt"))) {
-            throw new IOException("this machine is a node already; troupe reset --keep-volumes removes it");
+            throw new IOException("this machine is a node already; troupe reset removes it");
         }
         Download.Journal journal = download.journal(say);
         download.fetchNewest(journal, say);

@@ -171,6 +171,11 @@ public final class ClusterFiles {
         return name;
     }
 
+    /** The certificates of the cluster's CA, in PEM. */
+    public String authority() {
+        return new String(files.getOrDefault(CA, new byte[0]), StandardCharsets.US_ASCII);
+    }
+
     public boolean has(String name) {
         return files.containsKey(name);
     }
