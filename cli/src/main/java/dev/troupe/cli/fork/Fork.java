@@ -48,17 +48,31 @@ public record Fork(ForkSource source, Path backup, @Nullable PointInTime moment)
             copy.purge();
             throw e;
         }
+        removeCredentials(directory, say);
         forgetBackups(directory, say);
         return copy.state().orElseThrow();
+    }
+
+    /** A webhook that does not answer in the copy can refuse this, and the user must be able to go on without that webhook. */
+    private static void removeCredentials(ClusterDirectory directory, Consumer<String> say) {
+        try (RestClient api = client(directory)) {
+            OriginalCredentials.remove(api);
+        } catch (IOException | IllegalStateException e) {
+            say.accept("warning: the copy may still have tokens and keys of the original: " + Failures.text(e));
+        }
+    }
+
+    private static RestClient client(ClusterDirectory directory) throws IOException {
+        return Credentials.read(directory.kubeconfig())
+                .client()
+                .timeout(TIMEOUT)
+                .build();
     }
 
     /** The original's reports would let {@code troupe status} say that the copy ships to the original's place. */
     private static void forgetBackups(ClusterDirectory directory, Consumer<String> say) {
         String path = "/api/v1/namespaces/" + BackupReport.KEY.namespace() + "/configmaps/" + BackupReport.KEY.name();
-        try (RestClient api = Credentials.read(directory.kubeconfig())
-                .client()
-                .timeout(TIMEOUT)
-                .build()) {
+        try (RestClient api = client(directory)) {
             RestResponse answer = api.delete(path).send();
             if (!answer.missing()) {
                 answer.orThrow(path);

@@ -78,13 +78,16 @@ class ITPastStates {
         workspace.api().delete(workspace.path("configmaps/seen"));
         String kubectl = KubectlProgram.matching() + " -n " + namespace;
         String script = kubectl + " get cm seen -o jsonpath={.data.k}; " + kubectl + " delete cm seen;"
+                + troupe.home() + "/troupe undo cm/seen --yes -n " + namespace + ';'
                 + " echo \" $KUBECONFIG\"; exit 7";
 
         CommandLineOfTroupe.Said said =
                 troupe.attempt("at", "--dir", cluster.directory().toString(), then, "--", "sh", "-c", script);
 
         assertThat(said.exitCode()).as(said.err()).isEqualTo(7);
-        assertThat(said.err()).contains("revision " + then, "the past is read-only");
+        assertThat(said.err())
+                .contains("revision " + then, "the past is read-only", "troupe undo can change the live cluster");
+        assertThat(workspace.get("configmaps/seen").code()).isEqualTo(404);
         assertThat(said.out()).startsWith("then /");
         assertThat(Path.of(said.out().substring("then ".length()).strip()).getParent())
                 .doesNotExist();
@@ -94,6 +97,7 @@ class ITPastStates {
     @Timeout(value = 15, unit = TimeUnit.MINUTES) // it starts a cluster several times
     void anEarlierStateContinuesInAnotherCluster() throws IOException {
         Path parent = ClusterUnderTest.newDirectory();
+        String token = issueToken();
         String past = write(workspace, workspace.api(), "tried", "then");
         write(workspace, workspace.api(), "tried", "now");
         Path root = parent.resolve("fork");
@@ -108,6 +112,7 @@ class ITPastStates {
 
             Api api = Api.of(ClusterDirectory.of(root).kubeconfig());
             assertThat(value(api)).isEqualTo("then");
+            hasAnotherToken(api, token, past);
             simulatesAllOfAPod(api, parent.resolve("volume"));
             String later = write(workspace, api, "tried", "in the fork");
             write(workspace, api, "tried", "a mistake");
@@ -126,6 +131,26 @@ class ITPastStates {
             copy.purge();
             Files.deleteIfExists(parent);
         }
+    }
+
+    private String issueToken() {
+        workspace.apply("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: token, annotations: {kubernetes.io/service-account.name: default}}
+                type: kubernetes.io/service-account-token
+                """);
+        return workspace
+                .awaitObject("secrets/token", secret -> secret.path("data").has("token"))
+                .at("/data/token")
+                .asText();
+    }
+
+    private void hasAnotherToken(Api fork, String original, String past) {
+        String path = workspace.path("secrets/token");
+        workspace.awaitTrue(() -> fork.get(path).json().path("data").has("token"));
+        assertThat(fork.get(path).body()).doesNotContain(original);
+        assertThat(fork.get("/troupe/at/" + past + path).body()).doesNotContain(original);
     }
 
     /** A real cluster's pods have init containers, probes, and volumes that must stay as they are. */
