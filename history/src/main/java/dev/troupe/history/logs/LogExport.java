@@ -9,6 +9,7 @@ import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.LineResponse;
 import dev.troupe.kubeletapi.LogSearches;
+import dev.troupe.protocol.history.MissingNode;
 import dev.troupe.protocol.history.RecordingHeader;
 import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.UserInfo;
@@ -85,8 +86,7 @@ public final class LogExport {
                         + " on did not fit; record a shorter period.");
             }
         }
-        return Optional.ofNullable(away.get(pod.node()))
-                .map(reason -> "The logs on node " + pod.node() + " are missing: " + reason + '.');
+        return Optional.ofNullable(away.get(pod.node())).map(reason -> MissingNode.logs(pod.node(), reason));
     }
 
     private static final class NoRoom extends IOException {

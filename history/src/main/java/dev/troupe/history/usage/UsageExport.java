@@ -7,6 +7,7 @@ import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.history.query.LineResponse;
+import dev.troupe.protocol.history.MissingNode;
 import dev.troupe.protocol.history.RecordingHeader;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.usage.UsageQuery;
@@ -100,7 +101,7 @@ public final class UsageExport {
             }
             answers.missing().forEach((node, reason) -> {
                 answering.remove(node);
-                missing.accept("The usage on node " + node + " is missing: " + reason + '.');
+                missing.accept(MissingNode.usage(node, reason));
             });
             answers.tables()
                     .forEach((node, table) -> table.series()

@@ -25,14 +25,12 @@ import picocli.CommandLine.Parameters;
                 + " It changes nothing.",
         footer = {
             "",
-            "The exit code is 0 if no write would have been refused, 4 if some would, and 1 if the trial has failed or has"
-                    + " stopped early.",
+            "The exit code is 0 if no write would have been refused, 4 if some would, 3 if none would but some could not"
+                    + " be tried, and 1 if the trial has failed or has stopped early.",
             "",
             Moment.HELP
         })
 public final class PolicyTryCommand implements Callable<Integer> {
-    private static final int REFUSED = 4;
-
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -104,6 +102,6 @@ public final class PolicyTryCommand implements Callable<Integer> {
         }
         report.summary().forEach(System.err::println);
         report.requireComplete();
-        return report.hasRefusals() ? REFUSED : 0;
+        return report.exitCode();
     }
 }

@@ -20,8 +20,10 @@ import picocli.CommandLine.Parameters;
             "Writes the history, logs and usage of a period to one file, which troupe open shows without the cluster.",
             "The file has no content of Secrets, but logs, ConfigMaps and environment values are in it."
         },
-        footer = {"", Moment.HELP})
+        footer = {"", "Exits with 3 if the file is written, but lacks the logs or usage of a node.", "", Moment.HELP})
 public final class RecordCommand implements Callable<Integer> {
+    private static final int NODE_MISSING = 3;
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -45,7 +47,8 @@ public final class RecordCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         String from = Moment.ofOption("since", since).value();
         String to = Moment.ofOption("until", until).value();
-        Recordings.write(cluster.credentials(), namespaces, from, to, Optional.empty(), file, System.out::println);
-        return 0;
+        boolean allAnswered = Recordings.write(
+                cluster.credentials(), namespaces, from, to, Optional.empty(), file, System.out::println);
+        return allAnswered ? 0 : NODE_MISSING;
     }
 }

@@ -14,6 +14,9 @@ import java.util.Objects;
 
 /** The answer of {@code /troupe/policy-trial}. */
 public final class TrialReport {
+    private static final int UNTRIED = 3;
+    private static final int REFUSED = 4;
+
     private final ObjectNode json;
     private final TrialAnswer.Head head;
     private final List<TrialAnswer.Finding> findings;
@@ -91,8 +94,12 @@ public final class TrialReport {
         return lines;
     }
 
-    public boolean hasRefusals() {
-        return summary.writes().refused() > 0;
+    /** 4 if a write would have been refused, otherwise 3 if one could not be tried, and otherwise 0. */
+    public int exitCode() {
+        if (summary.writes().refused() > 0) {
+            return REFUSED;
+        }
+        return summary.writes().untried() > 0 ? UNTRIED : 0;
     }
 
     /** @throws IOException if the trial has stopped before the end of its period */

@@ -6,6 +6,7 @@ import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.history.MissingNode;
 import dev.troupe.protocol.history.RecordingHeader;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -49,8 +50,12 @@ public final class Recordings {
         write(credentials, namespaces, from.toString(), to.toString(), verdict, file, say);
     }
 
-    /** The same for a period whose ends may be revisions, or ages by the cluster's clock, as {@code PointInTime} reads them. */
-    public static void write(
+    /**
+     * The same for a period whose ends may be revisions, or ages by the cluster's clock, as {@code PointInTime} reads them.
+     *
+     * @return whether all nodes have answered
+     */
+    public static boolean write(
             Credentials credentials,
             List<String> namespaces,
             String from,
@@ -72,6 +77,7 @@ public final class Recordings {
                     "Recorded " + RecordingText.subject(header) + " in " + file + " (" + Files.size(file) + " bytes).");
             say.accept("It has no content of Secrets, but logs, ConfigMaps and environment values are in it.");
             RecordingText.missing(missing).forEach(say);
+            return missing.stream().noneMatch(MissingNode::isNamedIn);
         } catch (HistoryClient.NotFound e) {
             throw new IOException("this control node runs an earlier release, which writes no recordings", e);
         }

@@ -9,6 +9,8 @@ import dev.troupe.protocol.history.HistoryJson;
 import dev.troupe.protocol.history.UndoAnswer;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers of other versions, which lack fields or have unknown ones. */
 class TrialAndUndoTextTest {
@@ -26,6 +28,13 @@ class TrialAndUndoTextTest {
         assertThat(report.summary()).containsExactly("1 of 3 writes would have been refused");
         assertThat(report.json().path("later").asInt()).isOne();
         report.requireComplete();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0", "1, 0, 3", "1, 1, 4"})
+    void aTrialSucceedsOnlyIfAllWritesWereTried(int untried, int refused, int exitCode) throws IOException {
+        String summary = "[{\"writes\":{\"allowed\":2,\"untried\":%d,\"refused\":%d}}]".formatted(untried, refused);
+        assertThat(trial(summary).exitCode()).isEqualTo(exitCode);
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.protocol.history.JournalRange;
+import dev.troupe.protocol.history.MissingNode;
 import dev.troupe.protocol.history.RecordingHeader;
 import dev.troupe.protocol.usage.UsageResolution;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class RecordingsTest {
         this.file = Files.writeString(directory.resolve("run.rec"), "earlier");
     }
 
-    private void record(String answer) throws Exception {
+    private boolean record(String answer) throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/troupe/recording", exchange -> {
             exchange.sendResponseHeaders(200, 0);
@@ -63,7 +64,7 @@ final class RecordingsTest {
                     "",
                     new Credentials.Options("", false, Optional.empty(), List.of()));
             Optional<JsonNode> verdict = Optional.of(Json.object().put("verdict", "Failed"));
-            Recordings.write(credentials, List.of(), Instant.EPOCH, Instant.EPOCH, verdict, file, said::add);
+            return Recordings.write(credentials, List.of(), "1h", "now", verdict, file, said::add);
         } finally {
             server.stop(0);
         }
@@ -77,6 +78,17 @@ final class RecordingsTest {
                     .containsSubsequence("\"verdict\":{\"verdict\":\"Failed\"}}\n", "Node a is away.", "\"end\"");
         }
         assertThat(String.join("\n", said)).contains("logs, ConfigMaps and environment values", "- Node a is away.");
+    }
+
+    @Test
+    void tellsWhetherANodeIsMissing() throws Exception {
+        String answer = HEADER + "{\"missing\":\"%s\"}\n{\"end\":true}\n";
+        assertThat(record(answer.formatted(MissingNode.logs("k02", "no answer"))))
+                .isFalse();
+        assertThat(record(answer.formatted(MissingNode.usage("k02", "no answer"))))
+                .isFalse();
+        assertThat(record(answer.formatted("ann may not read the usage of nodes.")))
+                .isTrue();
     }
 
     @Test
