@@ -182,13 +182,14 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Checks whether a server can store a cluster's journal, without changing it.
+     * Checks whether a server can store a new cluster's journal, without changing it.
      *
      * @throws UnsuitableServer if it cannot, with the reason
      * @throws SQLException if it does not answer
      */
     public static void check(DatabaseAddress address, Duration connectTimeout) throws SQLException {
         try (Database database = new Database(() -> address, connectTimeout, 1)) {
+            ServerCheck.requireFsync(database::dedicated);
             ServerCheck.run(database::dedicated);
         }
     }

@@ -34,7 +34,7 @@ final class ServerCheck {
     static void run(Source source) throws SQLException {
         try (Connection one = source.open()) {
             requireVersion(number(one, "SELECT current_setting('server_version_num')::int"), version(one));
-            if (number(one, "SELECT current_setting('fsync')::bool::int") == 0) {
+            if (!flushes(one)) {
                 LOG.warn(
                         "the database runs with fsync=off: if its machine fails, acknowledged writes or the whole cluster"
                                 + " can be lost");
@@ -48,6 +48,20 @@ final class ServerCheck {
                 }
             }
         }
+    }
+
+    /** Only a new cluster is refused: one that exists must still start. */
+    static void requireFsync(Source source) throws SQLException {
+        try (Connection connection = source.open()) {
+            if (!flushes(connection)) {
+                throw new UnsuitableServer("the server runs with fsync=off, so a failure of its machine can destroy the"
+                        + " cluster; set fsync=on");
+            }
+        }
+    }
+
+    private static boolean flushes(Connection connection) throws SQLException {
+        return number(connection, "SELECT current_setting('fsync')::bool::int") == 1;
     }
 
     /**
