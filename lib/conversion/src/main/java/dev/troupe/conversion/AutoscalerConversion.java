@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * in Kubernetes, annotations contain everything else.
  */
 final class AutoscalerConversion implements Conversion {
+    private static final String ANNOTATIONS = "/metadata/annotations";
     private static final String PREFIX = "autoscaling.alpha.kubernetes.io/";
     private static final String METRICS = PREFIX + "metrics";
     private static final String CURRENT_METRICS = PREFIX + "current-metrics";
@@ -75,7 +76,27 @@ final class AutoscalerConversion implements Conversion {
         put(annotations, BEHAVIOR, behavior == null ? null : renamed(behavior, AutoscalerConversion::capital));
     }
 
-    /** A patch of {@value #TARGET} replaces all metrics. */
+    /** The stored list of metrics is made of two served fields. */
+    @Override
+    public boolean needsObject(ObjectNode patch) {
+        return patch.path("spec").has(TARGET) || patch.at(ANNOTATIONS).has(METRICS);
+    }
+
+    @Override
+    public ObjectNode toWritten(ObjectNode patch, ObjectNode stored) {
+        ObjectNode served = toServed(stored);
+        if (patch.path("spec").has(TARGET)) {
+            Json.child(served, "spec").set(TARGET, patch.path("spec").get(TARGET));
+        }
+        if (patch.at(ANNOTATIONS).has(METRICS)) {
+            served.withObject(ANNOTATIONS).set(METRICS, patch.at(ANNOTATIONS).get(METRICS));
+        }
+        JsonNode metrics = toStored(served).path("spec").get("metrics");
+        ObjectNode written = toStored(patch);
+        Json.child(written, "spec").set("metrics", metrics); // null removes the last metric
+        return written;
+    }
+
     @Override
     public ObjectNode toStored(ObjectNode served) {
         ArrayNode metrics = Json.array();

@@ -62,6 +62,16 @@ public interface Conversion {
         return toStored(served);
     }
 
+    /** Whether a merge patch names only a part of a stored field, and so cannot be converted without the object. */
+    default boolean needsObject(ObjectNode patch) {
+        return false;
+    }
+
+    /** Converts a merge patch for this state of the object. May change both arguments. */
+    default ObjectNode toWritten(ObjectNode patch, ObjectNode stored) {
+        return toWritten(patch);
+    }
+
     /** The object of a write in the served version. Unlike a stored one, it gains and loses no fields by a schema. */
     default ObjectNode fromWritten(ObjectNode written) {
         return toServed(written);

@@ -3,6 +3,7 @@ package dev.troupe.apiserver.verb;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Warnings;
@@ -15,9 +16,11 @@ import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
+import dev.troupe.protocol.object.WriteResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,8 @@ public final class PatchVerb implements AnsweringVerb {
 
     private static final String ACCEPTED_BY_CUSTOM =
             "application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml";
+
+    private static final int ATTEMPTS = 5;
 
     private final VerbDependencies dependencies;
     private final Authorizer authorizer;
@@ -60,13 +65,42 @@ public final class PatchVerb implements AnsweringVerb {
                 type,
                 body,
                 type == PatchType.APPLY ? applying(request, options) : options);
-        return dependencies
-                .objects()
-                .write(patch)
+        return write(patch, request, ATTEMPTS)
                 .thenApplyAsync(
                         written -> UpdateVerb.answer(serializer, written)
                                 .withWarnings(Warnings.join(warnings, written.warnings())),
                         dependencies.converting(resource));
+    }
+
+    /** A patch that can be converted only with its object is written for the revision that was read, and repeated after a conflict. */
+    private CompletionStage<WriteResponse> write(WriteRequest.Patch patch, ApiRequest request, int attempts) {
+        Conversion conversion = request.resource().conversion();
+        ObjectNode served = mergePatch(request, patch.type());
+        if (served == null || !conversion.needsObject(served)) {
+            return dependencies.objects().write(patch);
+        }
+        boolean namesRevision =
+                !Json.text(served.path("metadata"), "resourceVersion").isEmpty();
+        return dependencies
+                .objects()
+                .get(patch.key())
+                .thenCompose(current -> {
+                    ObjectNode body = conversion.toWritten(served, current.tree());
+                    if (!namesRevision) {
+                        Json.child(body, "metadata").put("resourceVersion", Long.toString(current.revision()));
+                    }
+                    return dependencies
+                            .objects()
+                            .write(new WriteRequest.Patch(
+                                    patch.key(), patch.subresource(), patch.type(), Json.write(body), patch.options()));
+                })
+                .exceptionallyCompose(failure -> {
+                    boolean hasChanged = Failures.cause(failure) instanceof ApiException refusal
+                            && refusal.reason().equals("Conflict");
+                    return hasChanged && !namesRevision && attempts > 1
+                            ? write(patch, request, attempts - 1)
+                            : CompletableFuture.failedFuture(failure);
+                });
     }
 
     /** The object's entity knows whether this creates it. */
@@ -132,17 +166,23 @@ public final class PatchVerb implements AnsweringVerb {
      * Converts a patch of a built-in kind to the stored version. JSON patches use positions, and do not affect the fields with two names.
      */
     private static byte[] stored(ApiRequest request, PatchType type) {
-        Conversion conversion = request.resource().conversion();
-        if (!conversion.changes() || request.resource().kind().isCustom() || type == PatchType.JSON) {
-            return request.body();
+        ObjectNode patch = mergePatch(request, type);
+        return patch == null
+                ? request.body()
+                : Json.write(request.resource().conversion().toWritten(patch));
+    }
+
+    /** The request's body, if it is a merge patch of a built-in kind that must be converted. */
+    private static @Nullable ObjectNode mergePatch(ApiRequest request, PatchType type) {
+        ServedResource resource = request.resource();
+        boolean merges = type == PatchType.MERGE || type == PatchType.STRATEGIC;
+        if (!merges || !resource.conversion().changes() || resource.kind().isCustom()) {
+            return null;
         }
         try {
-            if (Json.mapper().readTree(request.body()) instanceof ObjectNode patch) {
-                return Json.write(conversion.toWritten(patch));
-            }
+            return Json.mapper().readTree(request.body()) instanceof ObjectNode patch ? patch : null;
         } catch (IOException e) {
-            // The entity refuses it with the appropriate message.
+            return null; // the entity refuses it with the appropriate message
         }
-        return request.body();
     }
 }
