@@ -24,7 +24,7 @@ class ITGuardedRollouts {
     private static final String CONFIG = """
             apiVersion: v1
             kind: Secret
-            metadata: {name: conf}
+            metadata: {name: conf, annotations: {troupe.dev/guard: "true"}}
             stringData: {MODE: good}
             """;
     private static final String DEPLOYMENT = """

@@ -10,7 +10,7 @@
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: app, namespace: shop}, data: {VALUE: good-0}}
 ---
-{apiVersion: v1, kind: Secret, metadata: {name: app, namespace: shop}, stringData: {PASSWORD: good-0}}
+{apiVersion: v1, kind: Secret, metadata: {name: app, namespace: shop, annotations: {troupe.dev/guard: "true"}}, stringData: {PASSWORD: good-0}}
 ---
 apiVersion: apps/v1
 kind: Deployment

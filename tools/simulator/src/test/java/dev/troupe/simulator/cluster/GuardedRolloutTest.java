@@ -163,12 +163,38 @@ class GuardedRolloutTest extends GuardedWeb {
     }
 
     @Test
+    void aSecretThatHasNotAskedForTheGuardStays() {
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        deploy(GUARD, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        setImage("errors:2");
+        pass(90);
+
+        assertThat(reason()).isEqualTo("Undone");
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
+    }
+
+    @Test
+    void aSecretThatOptsOutOrInIsNoChange() {
+        deploy(GUARD, "server:1");
+        pass(90);
+        String before = message();
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        pass(5);
+        assertThat(message()).isEqualTo(before);
+        patch(SECRET, "{\"metadata\":{\"annotations\":{\"troupe.dev/guard\":\"true\"}}}");
+        pass(5);
+        assertThat(message()).isEqualTo(before);
+    }
+
+    @Test
     void theContentOfADeletedSecretDoesNotComeBack() {
         deploy(GUARD + ',' + RESTART, "server:1");
         cluster.users().delete(SECRET, "Background");
         pass(1);
-        create(
-                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"app\",\"namespace\":\"default\"},\"stringData\":{\"P\":\"bad-2\"}}");
+        create("{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"app\",\"namespace\":\"default\","
+                + "\"annotations\":{\"troupe.dev/guard\":\"true\"}},\"stringData\":{\"P\":\"bad-2\"}}");
         pass(90);
 
         assertThat(message()).contains("cannot be undone: the earlier Secret app was deleted");

@@ -52,7 +52,8 @@ abstract class GuardedWeb {
         create("""
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"app","namespace":"default"},"data":{"A":"1","B":"1"}}""");
         create("""
-                {"apiVersion":"v1","kind":"Secret","metadata":{"name":"app","namespace":"default"},"stringData":{"P":"1"}}""");
+                {"apiVersion":"v1","kind":"Secret","stringData":{"P":"1"},
+                 "metadata":{"name":"app","namespace":"default","annotations":{"troupe.dev/guard":"true"}}}""");
     }
 
     private Controller.Context breakable(Controller.Context context) {

@@ -62,6 +62,14 @@ public record GuardNotes(
             return new Setup(template, declared, edited);
         }
 
+        /** Whether a ConfigMap or Secret has only opted in or out, which changes nothing for the pods. */
+        boolean differsOnlyInExemptions(Setup other) {
+            boolean sameContent = configs.entrySet().stream()
+                    .allMatch(config ->
+                            config.getValue().equals(other.configs.getOrDefault(config.getKey(), config.getValue())));
+            return !equals(other) && template.equals(other.template) && declared.equals(other.declared) && sameContent;
+        }
+
         /** What identifies the change from an earlier setup, if a tool applies it again. */
         List<String> partsSince(Setup earlier) {
             List<String> parts = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.troupe.workload.guard.plan;
 
+import dev.troupe.api.Resources;
 import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
@@ -24,9 +25,11 @@ public record GuardSetting(String value, @Nullable Duration window) {
         return object.metadata().annotation(ANNOTATION);
     }
 
-    /** Whether the object opts out. */
+    /** Whether a ConfigMap or Secret is never put back. A Secret must opt in, because its earlier value may have leaked. */
     public static boolean isOff(StoredObject object) {
-        return object.metadata().setting(ANNOTATION).equals("false");
+        return object.key().resource().equals(Resources.SECRETS)
+                ? of(valueOf(object)).map(GuardSetting::window).isEmpty()
+                : object.metadata().setting(ANNOTATION).equals("false");
     }
 
     /** Empty if the value asks for no guard. */

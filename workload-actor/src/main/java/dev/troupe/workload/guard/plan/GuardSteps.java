@@ -70,6 +70,9 @@ public final class GuardSteps {
      * @param unhealthy whether the pods of a template, by its hash, are in trouble
      */
     public static Guarding notice(Guarding guard, Setup present, Predicate<String> unhealthy, Instant now) {
+        if (guard instanceof Idle idle && present.differsOnlyInExemptions(idle.good())) {
+            return new Idle(present, idle.report(), idle.hold(), idle.undone());
+        }
         if (!(guard instanceof Watching watching)) {
             return present.equals(guard.good()) ? guard : begin(guard, guard.good(), present, unhealthy, now);
         }
