@@ -2,6 +2,7 @@ package dev.troupe.authentication.oidc;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.authentication.Authenticator;
+import dev.troupe.pki.NodeIdentity;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,11 +67,21 @@ record UserMapping(
             Map<String, Object> user = Map.of("username", name, "groups", own, "uid", id, "extra", attributes);
             userRules.forEach(rule -> rule.check(user));
         }
+        refuseReserved(name);
+        own.stream().filter(group -> !group.equals(Authenticator.AUTHENTICATED)).forEach(UserMapping::refuseReserved);
         List<String> all = new ArrayList<>(own);
         if (!all.contains(Authenticator.AUTHENTICATED)) {
             all.add(Authenticator.AUTHENTICATED);
         }
         return new UserInfo(name, List.copyOf(all), id, attributes);
+    }
+
+    /** Such a name has rights that no administrator has given to the issuer, and whoever names a group there could choose it. */
+    private static void refuseReserved(String name) {
+        if (name.startsWith("system:") || name.equals(NodeIdentity.CONTROL_NODES)) {
+            throw new InvalidTokenException(
+                    "the name " + name + " is reserved for the cluster; set a prefix in claimMappings");
+        }
     }
 
     /** An issuer may let its users enter any address, and says by another claim whether it has verified it. */

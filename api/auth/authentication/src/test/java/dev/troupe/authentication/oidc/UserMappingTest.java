@@ -81,6 +81,22 @@ class UserMappingTest {
                 .hasMessageContaining(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {sub: a, roles: ['system:masters']}        | system:masters
+        {sub: a, roles: ['troupe:control-nodes']}  | troupe:control-nodes
+        {sub: 'system:node:k01', roles: []}        | system:node:k01
+        """)
+    void refusesTheClustersOwnNames(String claims, String name) throws IOException {
+        String rules = "claimMappings: {username: {expression: claims.sub}, groups: {claim: roles, prefix: ''}}";
+        assertThatThrownBy(() -> user(rules, claims))
+                .isInstanceOf(InvalidTokenException.class)
+                .hasMessageContaining(name + " is reserved");
+        assertThat(user(rules, "{sub: a, roles: ['system:authenticated', systems]}")
+                        .groups())
+                .containsExactly("system:authenticated", "systems");
+    }
+
     @Test
     void rulesRefuseClaimsAndUsers() throws IOException {
         String rules = """
