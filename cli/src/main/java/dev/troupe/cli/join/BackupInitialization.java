@@ -64,7 +64,7 @@ public final class BackupInitialization {
 
     /** @throws IOException if the cluster still runs: the new node would take over its endpoint and backups, and stop it */
     public void requireClusterGone() throws IOException {
-        Optional<ServerAddress> running = new FormerControlNodes(
+        Optional<ServerAddress> running = new BackedUpServers(
                         former, Pem.parseCertificates(download.files().authority()))
                 .findRunning();
         if (running.isPresent()) {

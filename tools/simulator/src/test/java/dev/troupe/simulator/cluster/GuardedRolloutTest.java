@@ -163,32 +163,6 @@ class GuardedRolloutTest extends GuardedWeb {
     }
 
     @Test
-    void aSecretThatHasNotAskedForTheGuardStays() {
-        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
-        deploy(GUARD, "server:1");
-        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
-        setImage("errors:2");
-        pass(90);
-
-        assertThat(reason()).isEqualTo("Undone");
-        assertThat(image()).isEqualTo("server:1");
-        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
-    }
-
-    @Test
-    void aSecretThatOptsOutOrInIsNoChange() {
-        deploy(GUARD, "server:1");
-        pass(90);
-        String before = message();
-        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
-        pass(5);
-        assertThat(message()).isEqualTo(before);
-        patch(SECRET, "{\"metadata\":{\"annotations\":{\"troupe.dev/guard\":\"true\"}}}");
-        pass(5);
-        assertThat(message()).isEqualTo(before);
-    }
-
-    @Test
     void theContentOfADeletedSecretDoesNotComeBack() {
         deploy(GUARD + ',' + RESTART, "server:1");
         cluster.users().delete(SECRET, "Background");

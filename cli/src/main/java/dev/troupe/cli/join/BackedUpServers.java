@@ -17,14 +17,14 @@ import java.util.Set;
 import javax.net.ssl.SSLSocket;
 
 /** The API servers that a backup's {@code node.conf} names: the endpoint, that control node, and those that it has joined. */
-final class FormerControlNodes {
+final class BackedUpServers {
     private static final int TIMEOUT_MILLIS = 3000;
 
     private final Set<ServerAddress> servers = new LinkedHashSet<>();
     private final List<X509Certificate> authorities;
 
     /** @param authorities the certificates of the cluster's CA */
-    FormerControlNodes(Config former, List<X509Certificate> authorities) {
+    BackedUpServers(Config former, List<X509Certificate> authorities) {
         this.authorities = authorities;
         String endpoint = JoiningSettings.from(former).endpoint();
         if (!endpoint.isEmpty()) {

@@ -1,0 +1,40 @@
+package dev.troupe.simulator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guard puts a Secret back only if the Secret asks for that. */
+class GuardedSecretsTest extends GuardedWeb {
+    GuardedSecretsTest(@TempDir Path folder) {
+        super(folder);
+    }
+
+    @Test
+    void aSecretThatHasNotAskedForTheGuardStays() {
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        deploy(GUARD, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        setImage("errors:2");
+        pass(90);
+
+        assertThat(reason()).isEqualTo("Undone");
+        assertThat(image()).isEqualTo("server:1");
+        assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
+    }
+
+    @Test
+    void aSecretThatOptsOutOrInIsNoChange() {
+        deploy(GUARD, "server:1");
+        pass(90);
+        String before = message();
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        pass(5);
+        assertThat(message()).isEqualTo(before);
+        patch(SECRET, "{\"metadata\":{\"annotations\":{\"troupe.dev/guard\":\"true\"}}}");
+        pass(5);
+        assertThat(message()).isEqualTo(before);
+    }
+}
