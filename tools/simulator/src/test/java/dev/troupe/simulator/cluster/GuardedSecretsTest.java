@@ -3,10 +3,12 @@ package dev.troupe.simulator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guard puts a Secret back only if the Secret asks for that. */
+@Tag("background")
 class GuardedSecretsTest extends GuardedWeb {
     GuardedSecretsTest(@TempDir Path folder) {
         super(folder);
