@@ -167,8 +167,8 @@ class GuardedRolloutTest extends GuardedWeb {
         deploy(GUARD + ',' + RESTART, "server:1");
         cluster.users().delete(SECRET, "Background");
         pass(1);
-        create(
-                "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"app\",\"namespace\":\"default\"},\"stringData\":{\"P\":\"bad-2\"}}");
+        create("{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"app\",\"namespace\":\"default\","
+                + "\"annotations\":{\"troupe.dev/guard\":\"true\"}},\"stringData\":{\"P\":\"bad-2\"}}");
         pass(90);
 
         assertThat(message()).contains("cannot be undone: the earlier Secret app was deleted");
