@@ -40,14 +40,12 @@ public record PastLog(HistoryParts parts, LogTails nodes) {
         NodeAccess.LogRequest request = LogRequests.read(key, query.text("container"), query, moment);
         Pod typed = pod.as(Pod.class);
         String container = ContainerChoice.of(typed, request.container());
-        // A node knows a static pod by its hash.
-        String hash = pod.metadata().annotation(MirrorPodRules.ANNOTATION);
         LogSearch search = new LogSearch(
                 new LogSearch.Scope(
                         key.namespace(),
                         LogRights.namespaceUid(parts, caller, "get", key.namespace(), key.name()),
                         Resources.PODS + '/' + key.name(),
-                        hash.isEmpty() ? pod.header().uid() : hash),
+                        uidOnNode(pod)),
                 container,
                 attempt(typed, container, request.previous()),
                 request.since() == null ? 0 : LogSearch.nanos(request.since()),
@@ -64,6 +62,12 @@ public record PastLog(HistoryParts parts, LogTails nodes) {
                 out.flush();
             }
         });
+    }
+
+    /** A node knows a static pod by its hash. */
+    public static String uidOnNode(StoredObject pod) {
+        String hash = pod.metadata().annotation(MirrorPodRules.ANNOTATION);
+        return hash.isEmpty() ? pod.header().uid() : hash;
     }
 
     /** While a container waits for its restart, both its log and the previous one are those of its last run. */

@@ -91,7 +91,7 @@ final class ChaosCauses {
         Instant start = fault.span().start();
         List<Step> steps = new ArrayList<>(answer.steps());
         steps.replaceAll(step -> isLostContainer(step) ? step.at(start) : step);
-        steps.add(new Step(fault.span().sentence(), fault.row(), start, null, fault, null));
+        steps.add(new Step(fault.span().sentence(), fault.row(), start, null, fault, null, null));
         return new WhyAnswer(answer.question(), answer.headline(), steps, null);
     }
 

@@ -41,6 +41,15 @@ record ContainerRun(String container, int attempt, JsonNode end) {
                 .toList();
     }
 
+    /** The last run of each container that has started. Its end is a missing node if the status does not have it. */
+    static List<ContainerRun> last(StoredObject pod) {
+        return statuses(pod)
+                .filter(status -> !status.path("state").has("waiting")
+                        || status.path("lastState").has("terminated"))
+                .map(status -> of(status, status.path(status.path("state").has("waiting") ? "lastState" : "state"), 0))
+                .toList();
+    }
+
     /** For each container that was restarted or is about to be, the run before that. */
     static List<ContainerRun> restarted(StoredObject pod) {
         PodSpecView spec = pod.asPod().spec();

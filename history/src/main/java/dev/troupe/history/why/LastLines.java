@@ -1,15 +1,20 @@
 package dev.troupe.history.why;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
+import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.authorization.Authorizer;
+import dev.troupe.history.logs.PastLog;
+import dev.troupe.history.logs.RunTail;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.protocol.journal.JournalEntry;
-import dev.troupe.protocol.object.ObjectHeader;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -18,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Fetches the last lines that a pod's containers logged, for an explanation. They come from the pod's node, never from rows. */
 record LastLines(HistoryParts parts, LogTails nodes) {
     private static final String LOGS = "pods/log";
+
+    /** Each is a request to the node. */
+    private static final int MAX_SEARCHES = 8;
 
     /**
      * @param tails the last lines of each run, or null if no node has answered
@@ -49,28 +57,63 @@ record LastLines(HistoryParts parts, LogTails nodes) {
                         .isPresent();
     }
 
-    /** Waits for the node, for some seconds at most. */
+    /** Waits for the node, and gives up if that is silent for some seconds. */
     Fetched fetch(Explanation explanation) {
-        ObjectHeader pod = explanation.last().object().header();
+        StoredObject pod = explanation.last().object();
+        String node = pod.header().nodeName();
         List<JsonNode> tails;
         try {
-            tails = nodes.of(pod.nodeName(), pod.uid())
+            tails = nodes.of(node, PastLog.uidOnNode(pod))
                     .toCompletableFuture()
                     .join()
                     .valueStream()
                     .toList();
         } catch (CompletionException e) {
-            return new Fetched(null, "Node " + pod.nodeName() + " gives no logs: " + Failures.text(e));
+            return new Fetched(null, "Node " + node + " gives no logs: " + Failures.text(e));
         }
         List<JsonNode> wanted = tails.stream()
                 .filter(tail -> explanation.isEndedPod()
                         ? isLast(tail, tails)
                         : explanation.runs().stream().anyMatch(run -> run.hasLogged(tail)))
                 .toList();
-        if (wanted.isEmpty()) {
-            return new Fetched(wanted, "Node " + pod.nodeName() + " has no lines that the containers logged.");
+        return withKeptLogs(pod, explanation.isEndedPod() ? ContainerRun.last(pod) : explanation.runs(), wanted);
+    }
+
+    /** A node has the last lines of only the latest runs at hand. Those of earlier runs are in its kept logs. */
+    private Fetched withKeptLogs(StoredObject pod, List<ContainerRun> runs, List<JsonNode> known) {
+        String node = pod.header().nodeName();
+        List<JsonNode> tails = new ArrayList<>(known);
+        List<ContainerRun> withoutLines = runs.stream()
+                .filter(run -> known.stream()
+                        .noneMatch(
+                                tail -> isOf(tail, run) && !tail.path("lines").isEmpty()))
+                .limit(MAX_SEARCHES)
+                .toList();
+        for (ContainerRun run : withoutLines) {
+            RunTail kept = RunTail.search(nodes, pod, run.container(), run.attempt(), parts.clock());
+            if (!kept.failure().isEmpty()) {
+                return new Fetched(tails, "Node " + node + " gives no kept logs: " + kept.failure());
+            }
+            if (!kept.lines().isEmpty()) {
+                addLines(tails, run, kept.lines());
+            }
         }
-        return new Fetched(wanted, "");
+        return new Fetched(tails, tails.isEmpty() ? "Node " + node + " has no lines that the containers logged." : "");
+    }
+
+    /** The node may already have given the threads of the run. */
+    private static void addLines(List<JsonNode> tails, ContainerRun run, List<String> lines) {
+        ObjectNode tail = Json.object().put("container", run.container()).put("attempt", run.attempt());
+        tails.stream().filter(run::hasLogged).forEach(known -> tail.setAll((ObjectNode) known));
+        lines.forEach(tail.putArray("lines")::add);
+        tails.removeIf(known -> Json.text(known, "container").equals(run.container()));
+        tails.add(tail);
+    }
+
+    /** The node may know a later run than the last status of a pod that was deleted. */
+    private static boolean isOf(JsonNode tail, ContainerRun run) {
+        return Json.text(tail, "container").equals(run.container())
+                && tail.path("attempt").asInt() >= run.attempt();
     }
 
     private static boolean isLast(JsonNode tail, List<JsonNode> all) {

@@ -63,7 +63,7 @@ record PodComparison(
                 String text = "Pod " + pod.name() + " started with the image " + image + " as " + id + ", while "
                         + peer.nameBeside(pod) + " started with " + digest(peer.pod(), container)
                         + " under the same name.";
-                differences.add(new StartDifference("Image", id, text, pod, null, List.of(), null, false));
+                differences.add(StartDifference.ofState("Image", id, text, pod, null));
             }
         }
         return differences;
@@ -111,6 +111,6 @@ record PodComparison(
                 + " on node " + node + ", while the pods of the same template on "
                 + (elsewhere == 1 ? "another node" : elsewhere + " other nodes") + " are healthy.";
         ResourceKey key = ResourceKey.clusterScoped(Resources.NODES, node);
-        return Optional.of(new StartDifference("Node", node, text, pod, key, List.of(), null, false));
+        return Optional.of(StartDifference.ofState("Node", node, text, pod, key));
     }
 }

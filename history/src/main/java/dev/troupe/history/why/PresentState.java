@@ -72,26 +72,39 @@ record PresentState(HistoryParts parts, UserInfo caller) {
             }
         }
         Set<String> uids = owners.stream().map(owner -> owner.header().uid()).collect(Collectors.toSet());
-        list(Resources.PODS, workload, owned(uids))
-                .filter(pod ->
-                        !pod.header().terminating() && isTroubled(pod.asPod().status()))
+        List<StoredObject> pods = list(Resources.PODS, workload, owned(uids))
+                .filter(pod -> !pod.header().terminating() && isTroubled(pod))
+                .sorted(Comparator.comparing(PresentState::isReady))
                 .limit(MAX_SHOWN)
-                .forEach(pod ->
-                        lines.add(Sentences.name(pod) + ' ' + state(pod.asPod().status()) + ": see troupe why pod/"
-                                + pod.key().name() + " -n " + pod.key().namespace()));
-        return lines.isEmpty()
-                ? Optional.empty()
-                : Optional.of(WhyAnswer.of(
-                        "unready",
-                        Sentences.name(workload) + " lacks ready pods",
-                        lines.stream().distinct().toList()));
+                .toList();
+        if (lines.isEmpty() && pods.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean allReady = lines.isEmpty() && pods.stream().allMatch(PresentState::isReady);
+        String headline = Sentences.name(workload) + (allReady ? " has pods that crash" : " lacks ready pods");
+        WhyAnswer answer =
+                WhyAnswer.of("unready", headline, lines.stream().distinct().toList());
+        for (StoredObject pod : pods) {
+            String text = Sentences.name(pod) + ' ' + state(pod.asPod().status());
+            answer = answer.and(WhyAnswer.Step.leadingTo(pod.key(), text));
+        }
+        return Optional.of(answer);
     }
 
-    private static boolean isTroubled(PodStatusView status) {
-        return !status.isReady() && !status.phase().equals("Succeeded");
+    private static boolean isReady(StoredObject pod) {
+        return pod.asPod().status().isReady();
+    }
+
+    /** A pod can be ready between its crashes. */
+    private boolean isTroubled(StoredObject pod) {
+        ComparedPod compared = new ComparedPod(pod);
+        return compared.isReady() ? compared.fails(parts.clock().instant()) : !compared.hasSucceeded();
     }
 
     private static String state(PodStatusView status) {
+        if (status.isReady()) {
+            return "has crashed, and is ready again for now";
+        }
         return status.allContainerStatuses().stream()
                 .map(ContainerStatusView::waitingReason)
                 .filter(reason -> !reason.isEmpty())

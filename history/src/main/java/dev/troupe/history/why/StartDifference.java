@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param object what differs; null if that is no object
  * @param change the row that made the difference; null if there is none
  * @param undoable whether an undo of this row alone takes the difference away
+ * @param late whether pods were already failing when the row was written
  */
 record StartDifference(
         String kind,
@@ -26,12 +27,22 @@ record StartDifference(
         @Nullable ResourceKey object,
         List<String> keys,
         @Nullable JournalEntry change,
-        boolean undoable) {
+        boolean undoable,
+        boolean late) {
 
-    /** Changes come before what nobody has changed, and later ones before earlier ones. */
-    static final Comparator<StartDifference> LIKELIEST_FIRST = Comparator.comparingLong(
-                    (StartDifference difference) -> difference.change == null ? 0 : -difference.change.revision())
+    /**
+     * Changes come before what nobody has changed, and later ones before earlier ones. Those that were made after the
+     * failures had begun come last.
+     */
+    static final Comparator<StartDifference> LIKELIEST_FIRST = Comparator.comparing(StartDifference::late)
+            .thenComparingLong(difference -> difference.change == null ? 0 : -difference.change.revision())
             .thenComparing(StartDifference::kind);
+
+    /** A difference that no row has made. */
+    static StartDifference ofState(
+            String kind, String subject, String text, ComparedPod pod, @Nullable ResourceKey object) {
+        return new StartDifference(kind, subject, text, pod, object, List.of(), null, false, false);
+    }
 
     /** @param undoable whether the object still has what the row gave it, and had something better before */
     static StartDifference ofChange(
@@ -45,7 +56,14 @@ record StartDifference(
                 keys,
                 change,
                 // An undo leaves the writes of controllers alone.
-                undoable && Origin.of(change).isPerson());
+                undoable && Origin.of(change).isPerson(),
+                false);
+    }
+
+    /** @param failing a pod that was already failing when the change was made */
+    StartDifference after(ComparedPod failing) {
+        String remark = " Pod " + failing.name() + " was already failing before that change.";
+        return new StartDifference(kind, subject, text + remark, pod, object, keys, change, undoable, true);
     }
 
     /** The beginning of a command that undoes changes of an object. */

@@ -34,6 +34,9 @@ final class StartDifferences {
     private static final int MAX_DIFFERENCES = 8;
     private static final int MAX_PODS_OF_THE_PAST = 200;
 
+    /** The differences that are compared with the beginning of the failures. Each needs the pods of its time. */
+    private static final int MAX_DATED = 12;
+
     /** Changes of the workload before which earlier pods are sought. A scale to zero and back takes two. */
     private static final int MAX_GENERATIONS = 3;
 
@@ -88,16 +91,54 @@ final class StartDifferences {
             addPeers(failure, healthy, family);
             found.addAll(lookUp(rows -> compare(rows, failure, family, failing, healthy, now)));
         }
-        // A node is only what is left when nothing else differs.
-        boolean onlyNodes =
-                found.stream().allMatch(difference -> difference.kind().equals("Node"));
+        return ranked(found, family);
+    }
+
+    private List<StartDifference> ranked(List<StartDifference> found, Family family) {
         Set<String> subjects = new HashSet<>();
-        return found.stream()
-                .filter(difference -> onlyNodes || !difference.kind().equals("Node"))
+        List<StartDifference> dated = found.stream()
                 .sorted(StartDifference.LIKELIEST_FIRST)
                 .filter(difference -> subjects.add(difference.subject()))
+                .limit(MAX_DATED)
+                .map(difference -> dated(difference, family))
+                .toList();
+        // A node is only what is left when nothing else can have begun the failures.
+        boolean onlyNodes = dated.stream()
+                .allMatch(difference -> difference.late() || difference.kind().equals("Node"));
+        return dated.stream()
+                .filter(difference -> onlyNodes || !difference.kind().equals("Node"))
+                .sorted(StartDifference.LIKELIEST_FIRST)
                 .limit(MAX_DIFFERENCES)
                 .toList();
+    }
+
+    /** Marks a change that came after the failures had begun. The pods that failed first may be gone by now. */
+    private StartDifference dated(StartDifference difference, Family family) {
+        JournalEntry change = difference.change();
+        if (change == null) {
+            return difference;
+        }
+        long before = change.revision() - 1;
+        List<ComparedPod> pods = new ArrayList<>(pods(family, before));
+        if (pods.isEmpty()) {
+            earlierState(difference.pod(), before).ifPresent(pods::add);
+        }
+        return EarlierFailure.among(pods, change.event().at())
+                .map(difference::after)
+                .orElse(difference);
+    }
+
+    /** For a pod without a family, and for a caller who may not list pods. */
+    private Optional<ComparedPod> earlierState(ComparedPod pod, long at) {
+        return lookUp(rows -> {
+            try {
+                return rows.newest(pod.object().key(), at)
+                        .map(row -> new ComparedPod(row.entry().object()))
+                        .filter(earlier -> earlier.uid().equals(pod.uid()));
+            } catch (ChainEnd end) {
+                return Optional.empty(); // then nothing is known against the change
+            }
+        });
     }
 
     /** A pod that is gone is judged by its last state before the request to delete it. */

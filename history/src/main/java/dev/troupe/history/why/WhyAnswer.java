@@ -1,5 +1,6 @@
 package dev.troupe.history.why;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.history.query.GitOpsPast;
 import dev.troupe.history.query.RecordedSpan;
 import dev.troupe.protocol.history.Origin;
@@ -30,6 +31,7 @@ record WhyAnswer(String question, String headline, List<Step> steps, ChainEnd.@N
      * @param symptom null if no fault can explain it
      * @param span the fault or failed check that the text is about
      * @param run the run of a container whose end the text is about
+     * @param next the object to ask about next, in a step without a row
      */
     record Step(
             String text,
@@ -37,30 +39,39 @@ record WhyAnswer(String question, String headline, List<Step> steps, ChainEnd.@N
             @Nullable Instant time,
             @Nullable Symptom symptom,
             @Nullable RecordedSpan span,
-            @Nullable ContainerRun run) {
+            @Nullable ContainerRun run,
+            @Nullable ResourceKey next) {
         Step(String text, @Nullable JournalEntry row) {
-            this(text, row, null, null, null, null);
+            this(text, row, null, null, null, null, null);
+        }
+
+        /** A state of another object, whose own explanation tells more. */
+        static Step leadingTo(ResourceKey next, String text) {
+            return new Step(text, null, null, null, null, null, next);
         }
 
         /** Names a span, but not as a cause. */
         static Step about(String prefix, RecordedSpan recorded) {
             return new Step(
-                    prefix + recorded.span().sentence(), null, recorded.span().start(), null, recorded, null);
+                    prefix + recorded.span().sentence(), null, recorded.span().start(), null, recorded, null, null);
         }
 
         Step at(Instant happened) {
-            return new Step(text, row, happened, symptom, span, run);
+            return new Step(text, row, happened, symptom, span, run, next);
         }
 
         Step showing(@Nullable Symptom shown) {
-            return new Step(text, row, time, shown, span, run);
+            return new Step(text, row, time, shown, span, run, next);
         }
 
         Step ending(ContainerRun ended) {
-            return new Step(text, row, time, symptom, span, ended);
+            return new Step(text, row, time, symptom, span, ended, next);
         }
 
         WhyChain.Link link(GitOpsPast gitOps) {
+            if (next != null) {
+                return WhyChain.Link.leadingTo(next, text);
+            }
             SpanSummary chaos = span == null ? null : span.summary();
             if (row == null) {
                 // Clients take each step with the field at for a cause.

@@ -287,6 +287,57 @@ final class StartDifferencesTest {
     }
 
     @Test
+    void aChangeThatCameAfterTheCrashesComesLastAndSaysSo() throws Exception {
+        healthy("web-a");
+        shop.workload("Deployment", "image: broken");
+        shop.hash = "two";
+        Incident.Pod crashing = shop.pod("web-b").crashesAfter(1);
+        shop.pass(10);
+        change("MODE: new, OTHER: a");
+        crashing.crashesAfter(1);
+        String late = " Pod web-b was already failing before that change.";
+
+        assertThat(texts("deploy/web"))
+                .containsExactly(
+                        "Pod web-b was created after carol changed the image of Deployment web from app to broken,"
+                                + " while the healthy Pod web-a has the template from before that.",
+                        blame("web-b", "the healthy Pod web-a") + late);
+
+        shop.delete("alice", Resources.PODS, "web-b");
+        shop.pod("web-c").crashesAfter(1);
+        assertThat(texts("deploy/web")).hasSize(2).last().isEqualTo(blame("web-c", "the healthy Pod web-a") + late);
+    }
+
+    @Test
+    void aWorkloadLeadsToAPodThatIsReadyBetweenItsCrashes() throws Exception {
+        shop.owner = "kind: Deployment, name: web, uid: u-web";
+        shop.pod("web-a").crashesAfter(40).starts(true);
+        shop.pass(30);
+
+        JsonNode first = why("deploy/web").at("/answers/0");
+        assertThat(first.path("headline").asText()).isEqualTo("Deployment web has pods that crash");
+        assertThat(first.path("steps"))
+                .containsExactly(WrittenHistory.yaml("{text: 'Pod web-a has crashed, and is ready again for now',"
+                        + " resource: pods, name: web-a, namespace: " + shop.namespace + "}"));
+
+        shop.pass(HOUR);
+        assertThat(why("deploy/web").toString()).doesNotContain("web-a");
+    }
+
+    @Test
+    void aJobThatFailedLongBeforeAChangeDoesNotClearIt() throws Exception {
+        shop.owner = "kind: Job, name: web, uid: u-web";
+        shop.pod("web-a").starts(true).ends("Failed", 1);
+        shop.pass(HOUR);
+        shop.pod("web-b").starts(true).ends("Succeeded", 0);
+        shop.pass(HOUR);
+        change("MODE: bad, OTHER: a");
+        shop.pod("web-c").starts(true).ends("Failed", 1);
+
+        assertThat(texts("pod/web-c")).containsExactly(blame("web-c", "the healthy Pod web-b"));
+    }
+
+    @Test
     void comparesAJobWithAnEarlierOneOfItsCronJob() throws Exception {
         String owned = ", ownerReferences: [{kind: CronJob, name: web, controller: true}]";
         shop.write("alice", null, shop.object("batch/v1", "Job", "manual", owned, ""));

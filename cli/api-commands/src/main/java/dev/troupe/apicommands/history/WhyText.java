@@ -120,8 +120,12 @@ public final class WhyText {
         }
     }
 
-    /** With the end of a fault, or the time of a late report. */
+    /** With the command that tells more, the end of a fault, or the time of a late report. */
     private String text(WhyChain.Link step) {
+        String next = Objects.requireNonNullElse(step.name(), "");
+        if (step.at().isEmpty() && !next.isEmpty()) {
+            return step.text() + ": see troupe why " + step.resource() + '/' + next + " -n " + step.namespace();
+        }
         SpanSummary span = step.chaos();
         if (span != null && !span.seen().isEmpty()) {
             return step.text() + " (until at least " + time(span.seen()) + ')';

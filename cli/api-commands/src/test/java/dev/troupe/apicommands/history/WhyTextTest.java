@@ -32,6 +32,20 @@ final class WhyTextTest {
     }
 
     @Test
+    void printsTheCommandForTheObjectToAskAboutNext() {
+        String response = """
+                {"answers": [{"headline": "Deployment web lacks ready pods",
+                  "steps": [{"text": "Pod web-a is not ready", "resource": "pods", "namespace": "shop", "name": "web-a"}]}]}""";
+
+        assertThat(WhyText.of(
+                        HistoryJson.read(Json.read(response), WhyResponse.class),
+                        ZonedDateTime.parse("2026-12-01T11:00:00Z")))
+                .containsExactly(
+                        "Deployment web lacks ready pods:",
+                        "  Pod web-a is not ready: see troupe why pods/web-a -n shop");
+    }
+
+    @Test
     void putsTheGuardsVerdictAndTheDifferencesBeforeTheChains() {
         String response = """
                 {"answers": [{"headline": "Deployment web lacks ready pods", "steps": []}],

@@ -1,6 +1,7 @@
 package dev.troupe.protocol.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.troupe.api.ResourceKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ public record WhyChain(
 
     /**
      * One step. If it is a change in the history, it has all fields from {@code revision} to {@code name}, and the next
-     * such step is its cause.
+     * such step is its cause. Any other step has {@code resource}, {@code namespace} and {@code name} only if that object is the
+     * one to ask about next.
      *
      * @param chaos the fault or failed check that the text is about, or null
      * @param time when it happened, if that is known and the step is no change; otherwise empty
@@ -47,6 +49,12 @@ public record WhyChain(
         /** Returns a step that is no change in the history. */
         public static Link remark(String text, @Nullable SpanSummary chaos, String time) {
             return new Link(text, chaos, time, "", null, "", null, null, null, null, null, null);
+        }
+
+        /** Returns a step about the state of another object, whose own explanation tells more. */
+        public static Link leadingTo(ResourceKey next, String text) {
+            return new Link(
+                    text, null, "", "", null, "", null, null, next.resource(), next.namespace(), next.name(), null);
         }
     }
 }
