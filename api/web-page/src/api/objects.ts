@@ -17,7 +17,7 @@ interface Named {
 export interface ContainerState {
   waiting?: { reason?: string; message?: string };
   running?: { startedAt?: string };
-  terminated?: { reason?: string; message?: string; exitCode?: number; signal?: number; finishedAt?: string };
+  terminated?: { reason?: string; message?: string; exitCode?: number; signal?: number; startedAt?: string; finishedAt?: string };
 }
 
 export interface ContainerStatus {

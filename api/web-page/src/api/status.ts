@@ -1,5 +1,6 @@
 import { nodeStatus, podStatus, podTone, type Tone, toneOf } from "./health";
-import { type Condition, type ContainerStatus, condition, type KubeObject } from "./objects";
+import { type Condition, type ContainerState, type ContainerStatus, condition, type KubeObject } from "./objects";
+import { restartedContainer } from "./restarts";
 
 /** How an object is doing. */
 export interface Status {
@@ -18,6 +19,10 @@ export function containerTrouble({ name, state = {}, lastState = {}, restartCoun
   const ended = state.terminated ?? (waiting?.reason === "CrashLoopBackOff" ? lastState.terminated : undefined);
   if (ended === undefined) return waiting?.message ?? "";
   if (!ended.exitCode && !waiting) return "";
+  return endText(name, ended, restartCount);
+}
+
+function endText(name: string, ended: NonNullable<ContainerState["terminated"]>, restartCount: number): string {
   const how = ended.reason === "OOMKilled" ? "ran out of memory" : `ended with exit code ${ended.exitCode ?? 0}`;
   const restarts = restartCount === 0 ? "" : `, after ${restartCount} restart${restartCount === 1 ? "" : "s"}`;
   return `The container ${name} ${how}${restarts}${ended.message ? `: ${ended.message}` : "."}`;
@@ -87,7 +92,7 @@ function ofJob(job: KubeObject): Status {
   return { text, tone: toneOf(text), why: text === "Failed" ? explained(end) : "", since: end.lastTransitionTime };
 }
 
-/** The status of an object of any kind; undefined if it has none. */
+/** What an object of any kind says about its present state; undefined if it says nothing. For pods, see `statusAt`. */
 export function statusOf(object: KubeObject): Status | undefined {
   const { apiVersion, kind, metadata, spec, status } = object;
   const builtIn = apiVersion?.includes(".") ? "" : kind;
@@ -121,4 +126,15 @@ export function statusOf(object: KubeObject): Status | undefined {
   return ready.status === "True"
     ? { text: "Ready", tone: "good", why: "" }
     : { text: "NotReady", tone: "bad", why: explained(ready) };
+}
+
+/** As `statusOf`, but a pod that runs between two crashes is failing. @param now the moment that is shown */
+export function statusAt(object: KubeObject, now: number): Status | undefined {
+  const status = statusOf(object);
+  const isRunning = object.kind === "Pod" && !object.metadata.deletionTimestamp && status?.tone !== "bad";
+  const container = isRunning ? restartedContainer(object, now) : undefined;
+  const ended = container?.lastState?.terminated;
+  if (!container || !ended) return status;
+  const why = endText(container.name, ended, container.restartCount ?? 0);
+  return { text: `${status?.text}, restarted`, tone: "bad", why, since: ended.finishedAt };
 }

@@ -16,7 +16,7 @@ import { Some } from "../ui/some";
 import { type Bounds, boundsOf } from "./bounds";
 import { usePlot } from "./chart";
 import { JVM_METRICS, type Jvm, jvmsOf } from "./jvm";
-import { type Curves, curvesOf, type KeptUsage, spread } from "./kept";
+import { type Curves, curvesOf, type KeptUsage, spread, totalOf } from "./kept";
 import type { Scale } from "./plot";
 import { COUNT, CPU, MEMORY, RATE, SHARE } from "./scales";
 import { quantity } from "./usage";
@@ -84,9 +84,10 @@ export function KeptCharts({ kind, object, span, instead }: ObjectProps & { span
       {usage && charts.length > 0 && (
         <>
           <div class="usage-charts">
-            {charts.map(({ metric, ...chart }) => (
+            {charts.map(({ metric, title, ...chart }) => (
               <KeptChart
                 key={metric}
+                title={chart.scale === COUNT ? `${title} per ${lengthText(usage.stepSeconds * SECOND)}` : title}
                 limitName={kind.kind === "Node" ? "Allocatable" : "Limit"}
                 {...{ ...chart, ...boundsFor({ kind, object }, metric), names, period, changes, moment }}
               />
@@ -151,6 +152,8 @@ function KeptChart({ title, scale, curves, names, period, changes, moment, reque
   const lines = curves.lines
     .filter((line) => highest.has(line))
     .map((line) => ({ ...line, colour: `oklch(0.62 0.15 ${hueOf(names.indexOf(line.name))})` }));
+  // Only counts can be added up over time.
+  const hasTotal = scale === COUNT;
   const marks = changes.map(({ at }) => Date.parse(at));
   const { place, pointed } = usePlot(
     scale,
@@ -181,10 +184,11 @@ function KeptChart({ title, scale, curves, names, period, changes, moment, reque
             </th>
             <th scope="col">Last</th>
             <th scope="col">Highest</th>
+            {hasTotal && <th scope="col">Total</th>}
           </tr>
         </thead>
         <tbody>
-          {lines.map(({ name, colour, last, highest, note }) => (
+          {lines.map(({ name, colour, values, last, highest, note }) => (
             <tr key={name}>
               <th scope="row" class="chart-used" style={{ "--line": `2px solid ${colour}` }}>
                 {name || title}
@@ -192,6 +196,7 @@ function KeptChart({ title, scale, curves, names, period, changes, moment, reque
               </th>
               <td>{scale.format(last)}</td>
               <td>{scale.format(highest)}</td>
+              {hasTotal && <td>{scale.format(totalOf(values))}</td>}
             </tr>
           ))}
         </tbody>

@@ -45,6 +45,8 @@ export function curvesBy({ stepSeconds, series }: KeptUsage, lineOf: (one: KeptU
   return { times: all.map((step) => step * stepSeconds), lines: lines.sort((a, b) => order(a.name, b.name)) };
 }
 
+export const totalOf = (values: (number | null)[]) => values.reduce<number>((sum, value) => sum + (value ?? 0), 0);
+
 /** The places of marks from 0 to 1, without those that would cover the one before. `more` counts these. */
 export function spread(places: number[], gap: number): { index: number; place: number; more: number }[] {
   const shown: ReturnType<typeof spread> = [];

@@ -12,7 +12,7 @@ import { KeptLogs } from "./kept-logs";
 import { finder, marksAmong } from "./lines";
 import { LogText } from "./log-text";
 import { usePodsOf } from "./pods-of";
-import { MAX_SOURCES, sourcesOf } from "./sources";
+import { firstContainer, MAX_SOURCES, sourcesOf } from "./sources";
 import { ALL, Switch, useLogTools } from "./tools";
 import { useLines } from "./use-lines";
 import "./logs.css";
@@ -34,7 +34,7 @@ function Reader({ kind, object }: ObjectProps) {
   const isPod = kind.kind === "Pod";
   const pods = usePodsOf({ kind, object });
   const names = useMemo(() => [...new Set(pods.objects.flatMap(containers))], [pods.objects]);
-  const { container: linked = isPod ? (names[0] ?? "") : ALL, previous, q: search = "" } = useRoute().query;
+  const { container: linked = isPod ? firstContainer(object) : ALL, previous, q: search = "" } = useRoute().query;
   const container = linked === ALL ? "" : linked;
   const [follows, setFollows] = useState(true);
   const { amount, ...tools } = useLogTools(name, isPod, container === "" && names.length > 1, false);
@@ -59,7 +59,8 @@ function Reader({ kind, object }: ObjectProps) {
     if (lines.length > 0) return "No line matches.";
     if (pods.objects.length === 0) return "There are no pods.";
     if (sources.length > 0) return "No lines.";
-    return choice.previous ? "There is no previous run." : "No container has started yet.";
+    if (choice.previous) return container ? `The container ${container} has no previous run.` : "There is no previous run.";
+    return container ? `The container ${container} has not started yet.` : "No container has started yet.";
   };
   return (
     <div class="logs">

@@ -7,6 +7,8 @@ export interface Source {
   namespace: string;
   pod: string;
   container: string;
+  /** how often it was restarted; missing for kept lines */
+  restarts?: number;
 }
 
 export const MAX_SOURCES = 20;
@@ -29,6 +31,25 @@ export function sourcesOf(pods: KubeObject[], name: string, previous: boolean): 
     const { uid, namespace = "", name: podName } = pod.metadata;
     return containers(pod)
       .filter((container) => (name === "" || container === name) && hasLog(container))
-      .map((container) => ({ key: `${uid}/${container}`, namespace, pod: podName, container }));
+      .map((container) => ({
+        key: `${uid}/${container}`,
+        namespace,
+        pod: podName,
+        container,
+        restarts: statuses.find((status) => status.name === container)?.restartCount ?? 0,
+      }));
   });
+}
+
+/** The container whose log a pod's tab opens on: the default one, unless that waits for an init container with a log. */
+export function firstContainer(pod: KubeObject): string {
+  const [usual = ""] = containers(pod);
+  const withLog = sourcesOf([pod], "", false).map(({ container }) => container);
+  if (withLog.includes(usual)) return usual;
+  // Init containers start one after the other, so the last one that has started is the one that holds up the pod.
+  const last = pod.status?.initContainerStatuses?.findLast(({ name }) => withLog.includes(name));
+  if (last === undefined) return usual;
+  const isSidecar = pod.spec?.initContainers?.find(({ name }) => name === last.name)?.restartPolicy === "Always";
+  const isDone = isSidecar ? last.started : last.state?.terminated?.exitCode === 0;
+  return isDone ? usual : last.name;
 }

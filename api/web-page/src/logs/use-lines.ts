@@ -12,12 +12,28 @@ const POLL_MILLIS = 1000;
 
 type Choice = Pick<LogChoice, "previous" | "follow" | "lines">;
 
+interface Reader {
+  stop: AbortController;
+  hue: number;
+  /** the container's restarts, as last seen */
+  restarts: number | undefined;
+  /** the lines that were added from the log of the previous run */
+  recovered: Set<string>;
+}
+
+const identity = ({ time, text }: Line) => `${time} ${text}`;
+
+const podPath = ({ namespace, pod }: Source) =>
+  `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}`;
+
 /** Reads the logs of a changing set of containers into one list. The lines of a pod stay when it goes. */
-class Collector {
+export class Collector {
   lines: Line[] = [];
   /** by the keys of the sources; empty for those that are read */
   readonly problems = new Map<string, string>();
-  private readonly readers = new Map<string, AbortController>();
+  /** why the end of an earlier run could not be read, by the keys of the sources */
+  readonly gaps = new Map<string, string>();
+  private readonly readers = new Map<string, Reader>();
   private readonly left = new Set<string>();
   private fresh: Line[] = [];
   private freshCharacters = 0;
@@ -33,13 +49,18 @@ class Collector {
   read(sources: Source[]): void {
     for (const [key, reader] of this.readers) {
       if (sources.some((source) => source.key === key)) continue;
-      reader.abort();
+      reader.stop.abort();
       this.readers.delete(key);
       this.problems.delete(key);
+      this.gaps.delete(key);
       if (this.lines.some(({ source }) => source.key === key)) this.left.add(key);
       this.hasChanged = true;
     }
-    for (const source of sources) if (!this.readers.has(source.key)) this.start(source);
+    for (const source of sources) {
+      const reader = this.readers.get(source.key);
+      if (reader === undefined) this.start(source);
+      else if (this.choice.follow && reader.restarts !== source.restarts) void this.recover(source, reader);
+    }
   }
 
   /** Whether there is something new to show. */
@@ -58,15 +79,16 @@ class Collector {
   }
 
   private start(source: Source): void {
-    const { key, namespace, pod, container } = source;
+    const { key, container, restarts } = source;
     // A container that comes back among those that are read sends its last lines again.
     if (this.left.delete(key)) this.lines = this.lines.filter((line) => line.source.key !== key);
-    const reader = new AbortController();
-    this.readers.set(key, reader);
     const hue = hueOf(this.started++);
+    const reader = { stop: new AbortController(), hue, restarts, recovered: new Set<string>() };
+    this.readers.set(key, reader);
     const spansOf = ansiReader();
     const add = (raw: string, time: string) => {
       const line = lineOf({ id: this.count++, source, hue, time }, raw, spansOf);
+      if (reader.recovered.has(identity(line))) return;
       this.fresh.push(line);
       this.freshCharacters += line.text.length;
       // Timers of a hidden tab run seldom.
@@ -77,8 +99,30 @@ class Collector {
       this.problems.set(key, reason ?? "");
     };
     const pollMillis = location.protocol === "https:" ? undefined : POLL_MILLIS;
-    const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}`;
-    void readLog(this.api, path, { ...this.choice, container, pollMillis }, reader.signal, add, failed);
+    void readLog(this.api, podPath(source), { ...this.choice, container, pollMillis }, reader.stop.signal, add, failed);
+  }
+
+  /** A container can end and start again between two requests. Its last words are then only in the log of the previous run. */
+  private async recover(source: Source, reader: Reader): Promise<void> {
+    reader.restarts = source.restarts;
+    const { key, container } = source;
+    const { signal } = reader.stop;
+    const spansOf = ansiReader();
+    const read: Line[] = [];
+    const add = (raw: string, time: string) =>
+      read.push(lineOf({ id: this.count++, source, hue: reader.hue, time }, raw, spansOf));
+    const failed = (reason: string | null) => {
+      if (reason === null) return;
+      this.gaps.set(key, `The last lines of ${source.pod}/${container} before a restart may be missing: ${reason}`);
+    };
+    const choice = { container, previous: true, follow: false, lines: this.choice.lines };
+    await readLog(this.api, podPath(source), choice, signal, add, failed);
+    if (signal.aborted) return;
+    const known = new Set([...this.lines, ...this.fresh].filter((line) => line.source.key === key).map(identity));
+    const missed = read.filter((line) => !known.has(identity(line)));
+    reader.recovered = new Set(missed.map(identity));
+    this.fresh = this.fresh.concat(missed);
+    this.merge();
   }
 }
 
@@ -94,6 +138,8 @@ export function useLines(api: Api, sources: Source[], { previous, follow, lines 
     };
   }, [collector]);
   useEffect(() => collector.read(sources), [collector, sources]);
-  const problem = [...new Set(collector.problems.values())].filter((text) => text !== "").join("; ");
+  const problem = [...new Set([...collector.problems.values(), ...collector.gaps.values()])]
+    .filter((text) => text !== "")
+    .join("; ");
   return { lines: collector.lines, problem, isLoading: collector.problems.size < sources.length };
 }

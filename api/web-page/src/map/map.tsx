@@ -7,8 +7,9 @@ import { useCluster } from "../shell/context";
 import { go, objectHref, useRoute } from "../shell/route";
 import { timeText } from "../time/scale";
 import { Badge, Card, Empty, Problem } from "../ui";
+import { useClock } from "../ui/age";
 import { NodePods } from "./node-pods";
-import { byNode, type Dot, dotOf, doubted } from "./placement";
+import { byNode, type Dot, dotAt, doubted } from "./placement";
 import { useMoves } from "./use-moves";
 import "./map.css";
 
@@ -26,7 +27,11 @@ export default function NodeMap() {
   const nodes = useList(kindByKey(kinds, "nodes"));
   const pods = useList(kindByKey(kinds, "pods"), { namespace });
   const silent = nodes.objects.filter((node) => condition(node, "Ready")?.status !== "True").map(({ metadata }) => metadata.name);
-  const dots = useMemo(() => pods.objects.map((pod) => doubted(dotOf(pod), silent)), [pods.objects, silent.join()]);
+  const now = useClock(15_000);
+  const dots = useMemo(
+    () => pods.objects.map((pod) => doubted(dotAt(pod, now), silent)),
+    [pods.objects, silent.join(), Math.floor(now / 15_000)],
+  );
   const element = useRef<HTMLDivElement>(null);
   const moves = useMoves(element, pods.loaded ? dots : null, moment);
   const shown = useMemo(() => {

@@ -1,5 +1,6 @@
 import { podStatus, podTone, type Tone } from "../api/health";
 import { condition, type KubeObject } from "../api/objects";
+import { restartedContainer } from "../api/restarts";
 
 /** What the map knows of a pod. */
 export interface Dot {
@@ -43,6 +44,13 @@ export function dotOf(pod: KubeObject): Dot {
     known.set(pod, dot);
   }
   return dot;
+}
+
+/** As `dotOf`, but a pod that runs between two crashes is failing. */
+export function dotAt(pod: KubeObject, now: number): Dot {
+  const dot = dotOf(pod);
+  const isRestarted = dot.tone !== "bad" && !dot.isLeaving && restartedContainer(pod, now) !== undefined;
+  return isRestarted ? { ...dot, tone: "bad", status: `${dot.status}, restarted` } : dot;
 }
 
 /** The cluster waits up to a minute for a node's agent, and calls its pods ready meanwhile. */

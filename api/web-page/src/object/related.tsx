@@ -1,10 +1,11 @@
 import { kindByKey, kindKey } from "../api/discovery";
 import type { KubeObject, ObjectProps } from "../api/objects";
-import { statusOf } from "../api/status";
+import { statusAt } from "../api/status";
 import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { href, listPath } from "../shell/route";
 import { Age, Badge, Card, Empty } from "../ui";
+import { useClock } from "../ui/age";
 import { ObjectLink, type Reference } from "../ui/object-link";
 import { Some } from "../ui/some";
 import { endpoints, SERVICE_NAME } from "./endpoints";
@@ -80,6 +81,7 @@ export function Endpoints({ object }: { object: KubeObject }) {
 
 export function PodsOfNode({ object }: { object: KubeObject }) {
   const { kinds, namespace } = useCluster();
+  const now = useClock(5000);
   const fields = `spec.nodeName=${object.metadata.name}`;
   const pods = useList(kindByKey(kinds, "pods"), { namespace, fieldSelector: fields });
   if (!pods.loaded || pods.forbidden) return null;
@@ -89,11 +91,11 @@ export function PodsOfNode({ object }: { object: KubeObject }) {
       aside={<a href={href({ path: listPath("pods"), fields })}>As a table</a>}
     >
       {pods.objects.length === 0 && <Empty>No pods.</Empty>}
-      <Some items={byUrgency(pods.objects)} first={15}>
+      <Some items={byUrgency(pods.objects, now)} first={15}>
         {(pod) => (
           <li key={pod.metadata.uid} class="entry-head">
             <ObjectLink to={{ kind: "Pod", ...pod.metadata }} />
-            <Badge tone={statusOf(pod)?.tone ?? "unknown"}>{statusOf(pod)?.text}</Badge>
+            <Badge tone={statusAt(pod, now)?.tone ?? "unknown"}>{statusAt(pod, now)?.text}</Badge>
             <span class="entry-end">
               <span>{pod.metadata.namespace}</span>
               <Age time={pod.metadata.creationTimestamp} />

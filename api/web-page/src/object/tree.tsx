@@ -1,12 +1,13 @@
 import type { ComponentChildren } from "preact";
 import { type Kind, kindByKey, kindByName, kindKey, pathOf } from "../api/discovery";
 import { byName, type KubeObject, type ObjectProps, type Owner } from "../api/objects";
-import { statusOf } from "../api/status";
+import { statusAt } from "../api/status";
 import { useGet } from "../api/use-get";
 import { useList } from "../api/use-list";
 import { useCluster } from "../shell/context";
 import { isCustom } from "../shell/groups";
 import { Age, Badge, Card } from "../ui";
+import { useClock } from "../ui/age";
 import { ObjectLink } from "../ui/object-link";
 import { Some } from "../ui/some";
 
@@ -36,7 +37,7 @@ const ownerOf = (object: KubeObject | undefined) => {
 /** An object with its status, in one line. */
 function ObjectLine({ object, isSelf }: { object: KubeObject; isSelf?: boolean }) {
   const { apiVersion, kind, metadata } = object;
-  const status = statusOf(object);
+  const status = statusAt(object, useClock(5000));
   return (
     <div class="entry-head">
       <span class="muted">{kind}</span>
@@ -53,17 +54,18 @@ function ObjectLine({ object, isSelf }: { object: KubeObject; isSelf?: boolean }
 const URGENCY = ["bad", "busy", "good"];
 
 /** Those that are not well come first, and those that have ended last. */
-export function byUrgency(objects: KubeObject[]): KubeObject[] {
-  const ranked = objects.map((object) => ({ object, rank: (URGENCY.indexOf(statusOf(object)?.tone ?? "") + 4) % 4 }));
+export function byUrgency(objects: KubeObject[], now: number): KubeObject[] {
+  const ranked = objects.map((object) => ({ object, rank: (URGENCY.indexOf(statusAt(object, now)?.tone ?? "") + 4) % 4 }));
   return ranked.sort((a, b) => a.rank - b.rank || byName(a.object, b.object)).map(({ object }) => object);
 }
 
 function OwnedOfKind({ kind, owner, depth }: { kind: Kind; owner: KubeObject; depth: number }) {
   const { objects } = useList(kind, { namespace: owner.metadata.namespace });
+  const now = useClock(5000);
   const owned = objects.filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid));
   if (owned.length === 0) return null;
   return (
-    <Some items={byUrgency(owned)} first={10} class="branch">
+    <Some items={byUrgency(owned, now)} first={10} class="branch">
       {(object) => (
         <li key={object.metadata.uid}>
           <ObjectLine object={object} />

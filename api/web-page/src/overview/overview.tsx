@@ -1,12 +1,13 @@
 import "./overview.css";
-import { useMemo } from "preact/hooks";
-import { kindByKey } from "../api/discovery";
+import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
 import type { KubeObject } from "../api/objects";
-import { statusOf } from "../api/status";
+import { recording } from "../api/recording";
+import { statusAt } from "../api/status";
 import { type List, useList } from "../api/use-list";
 import { EventList } from "../object/events";
 import { useCluster } from "../shell/context";
+import { plural } from "../shell/groups";
 import { href, listPath } from "../shell/route";
 import { View } from "../shell/view";
 import { verdictTone } from "../time/guard";
@@ -22,10 +23,12 @@ import { Nodes } from "./nodes";
 import { unservedServices } from "./services";
 import { TroubleList } from "./trouble-list";
 import { keyOf, referenceTo, troubles } from "./troubles";
+import { verdictOf } from "./verdict";
 
-function useKind(key: string, fieldSelector?: string): List {
+function useKind(key: string, fieldSelector?: string): List & { kind: Kind | undefined } {
   const { kinds, namespace } = useCluster();
-  return useList(kindByKey(kinds, key), { namespace, fieldSelector });
+  const kind = kindByKey(kinds, key);
+  return { ...useList(kind, { namespace, fieldSelector }), kind };
 }
 
 const isRead = ({ loaded, forbidden, problem }: List) => loaded && !forbidden && problem === "";
@@ -39,7 +42,8 @@ const WORDS: [Tone, string][] = [
 
 /** How many objects of a kind there are, and how they are doing. */
 function Tile({ name, kind, list, sort }: { name: string; kind: string; list: List; sort?: string }) {
-  const counts = useMemo(() => Map.groupBy(list.objects, (one: KubeObject) => statusOf(one)?.tone), [list.objects]);
+  const now = useClock(5000);
+  const counts = Map.groupBy(list.objects, (one: KubeObject) => statusAt(one, now)?.tone);
   if (list.objects.length === 0) return null;
   const parts = WORDS.map(([tone, word]) => ({ tone, word, count: counts.get(tone)?.length ?? 0 })).filter(({ count }) => count);
   return (
@@ -73,6 +77,7 @@ function Verdict({ tone, children }: { tone: Tone; children: string }) {
 export function Overview() {
   const { namespace, moment, canRead } = useCluster();
   const now = useClock(5000);
+  const namespaces = useKind("namespaces");
   const nodes = useKind("nodes");
   const pods = useKind("pods");
   const deployments = useKind("deployments.apps");
@@ -112,24 +117,32 @@ export function Overview() {
   const verdicts = verdictsOf([...deployments.objects, ...statefulSets.objects, ...daemonSets.objects]);
   const problems = [...new Set([...lists, copies].map(({ problem }) => problem)), membersProblem].filter(Boolean);
 
-  const verdict = (): [Tone, string] => {
-    const where = namespace ? ` in ${namespace}` : "";
-    if (lists.some(({ loaded }) => !loaded)) return ["unknown", "Loading…"];
-    const listed = new Set(found.map(({ subject }) => keyOf(subject)));
-    const count = found.length + verdicts.filter(({ object }) => !listed.has(keyOf(referenceTo(object)))).length;
-    const tone = found[0]?.tone === "bad" || verdicts.some(({ guard }) => verdictTone(guard.reason) === "bad") ? "bad" : "busy";
-    if (count > 0) return [tone, `${count} problem${count === 1 ? "" : "s"}`];
-    if (pods.forbidden) return ["unknown", `You may not list pods${where || " in all namespaces. Enter one at the top"}.`];
-    return problems.length > 0
-      ? ["unknown", "Not all could be read"]
-      : ["good", `Nothing ${moment ? "was" : "is"} wrong${where}`];
-  };
-  const [tone, text] = verdict();
+  // What has no namespace is no part of the verdict about one.
+  const covered = [...lists, copies].filter(({ kind }) => kind && (kind.namespaced || namespace === ""));
+  const forbidden = covered.flatMap(({ kind, forbidden }) => (kind && forbidden ? [plural(kind)] : []));
+  const listed = new Set(found.map(({ subject }) => keyOf(subject)));
+  const [tone, text] = verdictOf({
+    namespace,
+    isPast: moment !== null,
+    isRecording: recording !== null,
+    isLoading: [...lists, copies, namespaces].some(({ kind, loaded }) => kind && !loaded),
+    namespaceExists: isRead(namespaces) ? namespaces.objects.some(({ metadata }) => metadata.name === namespace) : undefined,
+    isEmpty: covered.every(({ objects }) => objects.length === 0),
+    problems: found.length + verdicts.filter(({ object }) => !listed.has(keyOf(referenceTo(object)))).length,
+    isSevere: found[0]?.tone === "bad" || verdicts.some(({ guard }) => verdictTone(guard.reason) === "bad"),
+    forbidden,
+    hasFailedToRead: problems.length > 0,
+  });
   return (
     <View title="Overview" aside={<Verdict tone={tone}>{text}</Verdict>}>
       {problems.map((problem) => (
         <Problem key={problem} text={problem} />
       ))}
+      {forbidden.length > 0 && !pods.forbidden && (
+        <p class="missing" role="note">
+          You may not list {forbidden.join(", ")}. Their problems are not shown.
+        </p>
+      )}
       <div class="tiles">
         <Tile name="Nodes" kind="nodes" list={nodes} sort="Status" />
         <Tile name="Pods" kind="pods" list={pods} sort="Status" />

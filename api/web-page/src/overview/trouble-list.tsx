@@ -2,7 +2,22 @@ import { useCluster } from "../shell/context";
 import { Age, Badge } from "../ui";
 import { ObjectLink, useHref } from "../ui/object-link";
 import { Some } from "../ui/some";
-import { keyOf, type Trouble } from "./troubles";
+import { byCause, keyOf, referenceTo, type Trouble, type UnwellPod } from "./troubles";
+
+const MAX_CAUSES = 4;
+
+/** Some pods with the cause of the first. @param otherwise the cause of their workload */
+function Cause({ pods: [first, ...others], otherwise }: { pods: UnwellPod[]; otherwise: string }) {
+  if (first === undefined) return null;
+  const why = first.status.why || otherwise;
+  return (
+    <p class="entry-text short" title={why}>
+      <ObjectLink to={referenceTo(first.pod)} />
+      {others.length > 0 && ` and ${others.length} more`}
+      {why && `: ${why}`}
+    </p>
+  );
+}
 
 function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble: Trouble }) {
   const { canRead } = useCluster();
@@ -30,15 +45,12 @@ function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble
           )}
         </span>
       </div>
-      {(hasPods || why) && (
+      {hasPods &&
+        byCause(pods)
+          .slice(0, MAX_CAUSES)
+          .map((group, index) => <Cause key={index} pods={group} otherwise={index === 0 ? why : ""} />)}
+      {!hasPods && why && (
         <p class="entry-text short" title={why}>
-          {hasPods && (
-            <>
-              <ObjectLink to={cause} />
-              {pods.length > 1 && ` and ${pods.length - 1} more`}
-              {why && ": "}
-            </>
-          )}
           {why}
         </p>
       )}

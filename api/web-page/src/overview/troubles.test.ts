@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { KubeObject } from "../api/objects";
 import { sample } from "../api/samples";
-import { troubles } from "./troubles";
+import { byCause, troubles } from "./troubles";
 
 const NOW = Date.parse("2026-12-01T12:00:00Z");
 const ago = (seconds: number) => new Date(NOW - seconds * 1000).toISOString();
@@ -55,4 +55,24 @@ test("an unfinished Job whose pods all fail is a trouble, and so is a failed vol
     "Job load bad 0 2 pods have failed, and none has succeeded.",
     "PersistentVolume disk bad 0 cannot be deleted",
   ]);
+});
+
+test("a lost node explains only its own pods, and hides no crash", () => {
+  const node = sample("Node", "n1", { status: { conditions: [{ type: "Ready", status: "Unknown" }] } });
+  const state = { waiting: { reason: "CrashLoopBackOff" } };
+  const crashing = { phase: "Running", containerStatuses: [{ name: "app", state, lastState: { terminated: { exitCode: 1 } } }] };
+  const pods = ["n1", "n2", "n3"].map((nodeName) => ({ ...pod(`on-${nodeName}`, 60, crashing), spec: { nodeName } }));
+  const [, trouble] = troubles(pods, [web(0), node], [], NOW);
+  expect(trouble?.why).toBe("The container app ended with exit code 1.");
+  expect(byCause(trouble?.pods ?? []).map((group) => [group.length, group[0]?.status.why])).toEqual([
+    [2, "The container app ended with exit code 1."],
+    [1, "Its node n1 is not ready. Its last report: The container app ended with exit code 1."],
+  ]);
+});
+
+test("a workload whose pods are all ready between their crashes is a trouble", () => {
+  const lastState = { terminated: { exitCode: 1, startedAt: ago(45), finishedAt: ago(5) } };
+  const containerStatuses = [{ name: "app", restartCount: 1, state: { running: { startedAt: ago(5) } }, lastState }];
+  const ready = pod("a", 60, { phase: "Running", containerStatuses, conditions: [{ type: "Ready", status: "True" }] });
+  expect(told([ready], [web(2)])).toEqual(["Deployment web bad 1 The container app ended with exit code 1, after 1 restart."]);
 });

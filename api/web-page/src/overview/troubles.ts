@@ -1,12 +1,30 @@
 import { eventTime, type KubeObject, order, title } from "../api/objects";
-import { type Status, statusOf } from "../api/status";
+import { type Status, statusAt, statusOf } from "../api/status";
 import type { Reference } from "../ui/object-link";
 
 /** Something that is not well. The pods of a workload are one trouble. */
 export interface Trouble extends Status {
   subject: Reference;
-  /** those that are not well, the worst first */
-  pods: { pod: KubeObject; status: Status }[];
+  /** The worst come first. Among equals, those on lost nodes come last. */
+  pods: UnwellPod[];
+}
+
+export interface UnwellPod {
+  pod: KubeObject;
+  status: Status;
+  /** the name of its node if that is not ready, or else empty */
+  lostNode: string;
+}
+
+/** The pods in groups that may share a cause. A lost node explains only its own pods, and a crash none that merely wait. */
+export function byCause(pods: UnwellPod[]): UnwellPod[][] {
+  return [...Map.groupBy(pods, ({ status, lostNode }) => (lostNode ? `node ${lostNode}` : status.tone)).values()];
+}
+
+/** A pod that failed before its node was lost has both causes. */
+function strandedText(node: string, { tone, why }: Status): string {
+  const lost = `Its node ${node} is not ready.`;
+  return tone === "bad" && why !== "" ? `${lost} Its last report: ${why}` : lost;
 }
 
 /** What starts or ends is no trouble for this long. */
@@ -54,7 +72,7 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
   const isUnwell = (status: Status) => status.tone === "bad" || (status.tone === "busy" && isOld(status));
   const found = new Map<string, Trouble>();
   const known = new Map<string, Status>();
-  const rated = pods.map((pod) => ({ pod, status: statusOf(pod) }));
+  const rated = pods.map((pod) => ({ pod, status: statusAt(pod, now) }));
   const starting = new Set(
     rated.filter(({ status }) => status?.tone === "busy" && !isOld(status)).map(({ pod }) => keyOf(workloadOf(pod))),
   );
@@ -77,7 +95,8 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
     const isStranded = node?.text.startsWith("NotReady");
     // The node is the trouble, if the workload has got over it.
     if (isStranded && owner?.tone === "good") continue;
-    if (isStranded) status.why = `Its node ${pod.spec?.nodeName} is not ready.`;
+    const lostNode = isStranded ? (pod.spec?.nodeName ?? "") : "";
+    if (lostNode) status.why = strandedText(lostNode, status);
     else if (status.tone === "busy") status.why = warned.get(pod.metadata.uid) ?? status.why;
     const trouble = found.get(keyOf(subject)) ?? {
       ...(owner ?? status),
@@ -87,11 +106,12 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
       pods: [],
     };
     found.set(keyOf(subject), trouble);
-    trouble.pods.push({ pod, status });
+    trouble.pods.push({ pod, status, lostNode });
   }
   for (const trouble of found.values()) {
-    const isBad = ({ status }: Trouble["pods"][number]) => Number(status.tone === "bad");
-    trouble.pods.sort((a, b) => isBad(b) - isBad(a) || order(title(a.pod), title(b.pod)));
+    const isBad = ({ status }: UnwellPod) => Number(status.tone === "bad");
+    const isLost = ({ lostNode }: UnwellPod) => Number(lostNode !== "");
+    trouble.pods.sort((a, b) => isBad(b) - isBad(a) || isLost(a) - isLost(b) || order(title(a.pod), title(b.pod)));
     const worst = trouble.pods[0]?.status;
     if (worst?.why) trouble.why = worst.why;
     if (worst?.tone === "bad") trouble.tone = "bad";

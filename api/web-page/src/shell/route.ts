@@ -19,7 +19,7 @@ export interface Route {
 export type Changes = Record<string, string | null | undefined>;
 
 /** The keys that stay when the view changes. */
-const LASTING = ["ns", "at"];
+const LASTING = ["ns", "at", "zoom"];
 
 function decoded(part: string): string {
   try {

@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import type { Api } from "../api/api";
 import { checkConnection } from "../api/connection";
 import { kindByKey } from "../api/discovery";
+import { recording } from "../api/recording";
 import Timeline from "../time/timeline";
 import { Empty, Problem } from "../ui";
 import { Icon, Logo } from "../ui/icon";
@@ -34,7 +35,8 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
   const { can, canRead, knows } = useRights(now);
   const [hasMenu, setHasMenu] = useState(false);
   const main = useRef<HTMLElement>(null);
-  const { api = now, moment = null, problem = "" } = found ?? {};
+  const { api = now, moment = null, problem = "", isFuture = false } = found ?? {};
+  const isPast = at !== "" && !isFuture;
   const cluster = useMemo(
     () => ({ api, now, kinds: kinds ?? [], moment, namespace, can, canRead }),
     [api, now, kinds, moment, namespace, can, canRead],
@@ -67,7 +69,7 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
 
   return (
     <ClusterContext.Provider value={cluster}>
-      <div class={`shell${at ? " in-past" : ""}${hasMenu ? " has-menu" : ""}`}>
+      <div class={`shell${isPast ? " in-past" : ""}${hasMenu ? " has-menu" : ""}`}>
         <header class="top">
           <button type="button" class="skip" onClick={() => main.current?.focus()}>
             Skip to the content
@@ -97,11 +99,16 @@ export function Shell({ api: now, user, logOut, expired }: Props) {
         </header>
         {hasStarted && <SideBar close={() => setHasMenu(false)} />}
         <main class="content">
-          <Banners isPast={at !== ""} isFinding={found?.at !== at} missing={found?.missing} />
+          <Banners isPast={isPast} isFinding={found?.at !== at} missing={found?.missing} />
           <section class="scroller" ref={main} tabIndex={-1} aria-label="Content">
             {problem !== "" ? (
               <View title="This moment cannot be shown">
                 <Problem text={problem} />
+                {isFuture && (
+                  <p>
+                    <a href={href({ at: null, compare: null })}>{recording ? "To the end" : "Back to now"}</a>
+                  </p>
+                )}
               </View>
             ) : isReady && hasMoment ? (
               <Boundary key={place}>

@@ -1,8 +1,9 @@
 import { useEffect, useState } from "preact/hooks";
 import { type Api, isPassing, pause, reason } from "../api/api";
 import { discover, type Kind } from "../api/discovery";
-import { recording } from "../api/recording";
+import { latestTime, recording } from "../api/recording";
 import type { Incomplete } from "../time/journal";
+import { SECOND, timeText } from "../time/scale";
 
 const RETRY_MILLIS = 2000;
 const DISCOVERY_MILLIS = 30_000;
@@ -16,10 +17,22 @@ export interface Moment extends Incomplete {
   moment: Date | null;
   /** why the moment cannot be shown */
   problem: string;
+  isFuture?: boolean;
 }
 
 /** The time that a link names; null for a revision or a duration, whose time only the server knows. */
 export const timeIn = (at: string) => (/^\d{4}-\d\d-\d\dT/.test(at) && !Number.isNaN(Date.parse(at)) ? new Date(at) : null);
+
+/**
+ * Whether a time is still to come. The server shows its present instead. One clock may be wrong, so both must agree.
+ *
+ * @param shown the time that the server has found for it
+ */
+export const isFuture = (asked: Date, shown: Date, latest: number) =>
+  asked.getTime() > Math.max(shown.getTime(), latest) + SECOND;
+
+const futureText = (time: Date) =>
+  `The link names ${timeText(time.getTime())}, which is ${recording ? "after the end of the recording" : "in the future"}.`;
 
 /** The API of the moment in the link. The moment before stays until the server has found the new one; at first that is null. */
 export function useMoment(now: Api, at: string): Moment | null {
@@ -38,6 +51,9 @@ export function useMoment(now: Api, at: string): Moment | null {
             time,
             missing = [],
           } = await now.json<{ path: string; time: string } & Incomplete>(`/troupe/at?at=${encodeURIComponent(at)}`, end.signal);
+          if (asked && isFuture(asked, new Date(time), latestTime())) {
+            return setFound({ at, api: now, moment: present.moment, problem: futureText(asked), isFuture: true });
+          }
           return setFound({ at, api: now.at(path), moment: asked ?? new Date(path.split("@")[1] ?? time), problem: "", missing });
         } catch (failure) {
           if (!isPassing(failure)) return setFound({ at, api: now, moment: asked, problem: reason(failure) });

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { Api } from "../api/api";
-import { ending, execPath, message, refusal } from "./exec";
+import { ending, execPath, message, refusal, sender, words } from "./exec";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -27,4 +27,21 @@ test("a refusal has the server's words, although browsers hide them", async () =
   expect(await refusal(new Api(""), "/exec")).toBe("pods is forbidden");
   answer(400, "Upgrade request required");
   expect(await refusal(new Api(""), "/exec")).toContain("It may not be running.");
+});
+
+test("quotes keep a word together", () => {
+  expect(words(`sh -c 'echo "a  b"' --name="c d" '' it's`)).toEqual(["sh", "-c", 'echo "a  b"', "--name=c d", "", "it's"]);
+});
+
+test("what is typed before the connection is open is not lost", () => {
+  const sent: number[] = [];
+  const send = (bytes: Uint8Array) => sent.push(...bytes);
+  const socket = Object.assign(new EventTarget(), { CONNECTING: 0, OPEN: 1, readyState: 0, send });
+  const type = sender(socket as unknown as WebSocket);
+  type(Uint8Array.of(1));
+  expect(sent).toEqual([]);
+  socket.readyState = socket.OPEN;
+  socket.dispatchEvent(new Event("open"));
+  type(Uint8Array.of(2));
+  expect(sent).toEqual([1, 2]);
 });

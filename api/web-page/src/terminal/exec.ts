@@ -8,10 +8,16 @@ export const SIZE = 4;
 
 export const PROTOCOL = "v5.channel.k8s.io";
 
+/** The words of a command. As in a shell, quotes keep spaces in a word. A quote that is never closed is a character. */
+export function words(command: string): string[] {
+  const all = command.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [];
+  return all.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));
+}
+
 /** The path that runs a command with a terminal. */
 export function execPath(pod: string, container: string, command: string): string {
   const query = new URLSearchParams({ container, stdin: "true", stdout: "true", tty: "true" });
-  for (const word of command.trim().split(/\s+/)) query.append("command", word);
+  for (const word of words(command)) query.append("command", word);
   return `${pod}/exec?${query}`;
 }
 
@@ -21,6 +27,18 @@ export function message(channel: number, content: string | Uint8Array): Uint8Arr
   all[0] = channel;
   all.set(bytes, 1);
   return all;
+}
+
+/** Sends to a socket. What is typed while that connects is sent when it is open. */
+export function sender(socket: WebSocket): (message: Uint8Array<ArrayBuffer>) => void {
+  const early: Uint8Array<ArrayBuffer>[] = [];
+  socket.addEventListener("open", () => {
+    for (const one of early.splice(0)) socket.send(one);
+  });
+  return (one) => {
+    if (socket.readyState === socket.CONNECTING) early.push(one);
+    else if (socket.readyState === socket.OPEN) socket.send(one);
+  };
 }
 
 /** What the server says at the end of a command. */

@@ -4,7 +4,7 @@ import { pathOf } from "../api/discovery";
 import { containers, type ObjectProps } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { Empty } from "../ui";
-import { ending, execPath, PROTOCOL, RESULT, refusal } from "./exec";
+import { ending, execPath, PROTOCOL, RESULT, refusal, sender } from "./exec";
 import type { Screen } from "./terminal";
 import "./terminal.css";
 
@@ -55,14 +55,14 @@ function Commands({ kind, object }: ObjectProps) {
         <button type="submit" class="primary" ref={start}>
           Start
         </button>
-        <span class="muted">Ctrl+Shift+L leaves the terminal.</span>
+        <span class="muted">Ctrl+Shift+L leaves the terminal. Leaving this tab may not end the command, so exit it first.</span>
         <span role="status">{said}</span>
       </form>
       <div class="terminal-frame">
         {session ? (
           <Session api={now} session={session} end={setSaid} leave={() => start.current?.focus()} />
         ) : (
-          <p>Start runs the command in the container. It ends when you leave this tab.</p>
+          <p>Start runs the command in the container.</p>
         )}
       </div>
     </div>
@@ -88,9 +88,7 @@ function Session({ api, session, end, leave }: Running) {
       const { openScreen } = await import("./terminal");
       if (closed || place.current === null) return;
       socket = api.socket(session.path, PROTOCOL);
-      const { OPEN } = WebSocket;
-      const send = (message: Uint8Array<ArrayBuffer>) => socket?.readyState === OPEN && socket.send(message);
-      screen = openScreen(place.current, send, () => leaving.current());
+      screen = openScreen(place.current, sender(socket), () => leaving.current());
       connect(api, session.path, socket, screen, (why) => {
         if (!closed) end(why);
       });

@@ -1,8 +1,8 @@
 import { useCluster } from "../shell/context";
 import { go, useRoute } from "../shell/route";
 import { Empty, Missing, Problem } from "../ui";
+import { matches } from "./change-filter";
 import { ChangeRow } from "./change-row";
-import { keyOf } from "./journal";
 import { PlaceLink, Waiting, When } from "./parts";
 import { timeText } from "./scale";
 import { type Burst, bursts } from "./story";
@@ -18,9 +18,9 @@ export default function Changes() {
   const search = useRoute().query.q ?? "";
   const changes = useChanges({ people: "true", namespace }, PAGE, moment);
   if (changes.value === null) return <Waiting answer={changes} />;
-  const matches = (burst: Burst) =>
-    burst.some((change) => `${change.user} ${keyOf(change)}`.toLowerCase().includes(search.toLowerCase()));
-  const shown = bursts(changes.value).filter(matches);
+  const shown = bursts(changes.value).filter((burst) => burst.some((change) => matches(change, search)));
+  const where = namespace ? ` in ${namespace}` : "";
+  const when = `${changes.more ? " lately" : " in the history"}${moment ? ", up to this moment" : ""}`;
   return (
     <div class="time-view">
       <div class="toolbar">
@@ -34,7 +34,7 @@ export default function Changes() {
       </div>
       <Problem text={changes.problem} />
       <Missing notes={changes.missing} />
-      {shown.length === 0 && <Empty>No such changes{changes.more ? " lately" : " in the history"}.</Empty>}
+      {shown.length === 0 && <Empty>{`No such changes by people${where}${when}.`}</Empty>}
       {shown.length > 0 && (
         <ul class="time-list time-panel">
           {shown.map((burst) => (

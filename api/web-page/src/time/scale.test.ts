@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { joined, type Mark, neighbour } from "./marks";
-import { endAround, HOUR, MINUTE, periodOf, ticksOf } from "./scale";
+import { endAround, HOUR, MINUTE, periodOf, SPANS, ticksOf, zoomName, zoomOf } from "./scale";
 
 test("a period stays within the history", () => {
   expect(periodOf(HOUR, null, 0, 5 * HOUR)).toEqual({ from: 4 * HOUR, to: 5 * HOUR });
@@ -27,4 +27,10 @@ test("close marks of a type become the last of them", () => {
   ]);
   expect(neighbour(marks, 7000, 1)?.revision).toBe(12);
   expect(neighbour(marks, 7000, -1)?.revision).toBe(4);
+});
+
+test("each zoom comes back from a link, and a wrong one is the default", () => {
+  expect(SPANS.map(zoomName)).toEqual(["1min", "5min", "15min", "", "6h", "1d", "7d"]);
+  expect(SPANS.map(zoomName).map(zoomOf)).toEqual(SPANS);
+  expect([undefined, "2min"].map(zoomOf)).toEqual([zoomOf(""), zoomOf("")]);
 });

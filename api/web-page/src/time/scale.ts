@@ -46,6 +46,11 @@ export const lengthText = (millis: number) =>
         ? `${millis / MINUTE} min`
         : `${millis / SECOND} s`;
 
+/** The name of one of the timeline's lengths in a link. The default has none. */
+export const zoomName = (span: number) => (span === HOUR ? "" : lengthText(span).replace(" ", ""));
+
+export const zoomOf = (name: string | undefined) => SPANS.find((span) => zoomName(span) === name) ?? HOUR;
+
 const two = (value: number) => String(value).padStart(2, "0");
 const dayText = (date: Date) => `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
 

@@ -7,7 +7,7 @@ import { Action } from "../ui";
 import { ask, type Extent } from "./journal";
 import { MARK_TYPES, neighbour, stepSeconds } from "./marks";
 import { MomentField } from "./moment-field";
-import { clamp, endAround, HOUR, lengthText, MINUTE, periodOf, SECOND, SPANS } from "./scale";
+import { clamp, endAround, lengthText, MINUTE, periodOf, SECOND, SPANS, zoomName, zoomOf } from "./scale";
 import { Track } from "./track";
 import { OpenUndo } from "./undo";
 import { useAnswer } from "./use-answer";
@@ -84,15 +84,15 @@ function Controls({ extent }: { extent: Extent }) {
   const { query } = useRoute();
   const begins = Math.ceil(Date.parse(extent.begins) / SECOND) * SECOND;
   const { time, choose, move } = useTime(begins);
-  const [{ span, end }, setView] = useState<{ span: number; end: number | null }>({ span: HOUR, end: null });
+  const span = zoomOf(query.zoom);
+  const [end, setEnd] = useState<number | null>(null);
   const period = periodOf(span, end, begins, latestTime());
   const { marks, chaos, knownFrom } = useMarks(now, extent, span, end, namespace);
   const play = usePlay(query.at && moment ? moment.getTime() : null, choose);
-  const show = (length: number, around: number | null) =>
-    setView({
-      span: length,
-      end: around === null ? null : endAround(Math.max(around, begins + length / 2), length, latestTime()),
-    });
+  const show = (length: number, around: number | null) => {
+    if (length !== span) go({ zoom: zoomName(length) }, true);
+    setEnd(around === null ? null : endAround(Math.max(around, begins + length / 2), length, latestTime()));
+  };
   useEffect(() => {
     if (time === null || time < period.from || time > period.to) show(span, time);
   }, [time]);

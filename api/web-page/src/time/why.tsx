@@ -1,7 +1,7 @@
 import type { ObjectProps } from "../api/objects";
 import { latestTime } from "../api/recording";
 import { useCluster } from "../shell/context";
-import { href } from "../shell/route";
+import { href, objectHref } from "../shell/route";
 import { Missing } from "../ui";
 import { type ChaosSpan, timesText } from "./chaos";
 import { failedGuard, verdictText } from "./guard";
@@ -15,7 +15,8 @@ import { UndoButton } from "./undo";
 import { undoOfChange } from "./undo-call";
 import { useAnswer } from "./use-answer";
 
-interface Step {
+/** A step without a row may name an object whose own causes tell more. */
+interface Step extends Partial<Place> {
   text: string;
   chaos?: ChaosSpan;
   /** only of a step that is no cause */
@@ -24,7 +25,7 @@ interface Step {
   reportedAt?: string;
 }
 
-type Row = Place & Author & Step;
+type Row = Step & Place & Author;
 
 /** A step without a row describes a state. */
 interface Chain {
@@ -157,6 +158,15 @@ function StepText({ step }: { step: Step & { at?: string } }) {
   );
 }
 
+function NextWhy({ step: { resource, namespace = "", name } }: { step: Step }) {
+  if (!resource || !name) return null;
+  return (
+    <a href={objectHref(resource, namespace, name, "why")}>
+      Why?<span class="visually-hidden"> {nameOf({ resource, namespace, name })}</span>
+    </a>
+  );
+}
+
 function Causes({ chain: { headline, steps, note }, differences }: { chain: Chain; differences: Difference[] }) {
   // What has made a pod start anew has only brought the difference to light.
   const isExplained = (row: Row) => differences.some(({ undo }) => undo || row.resource === "pods");
@@ -189,7 +199,7 @@ function Causes({ chain: { headline, steps, note }, differences }: { chain: Chai
         (step, index) =>
           !("at" in step) && (
             <p key={index}>
-              {step.time && <StepTime step={step} at={step.time} />} <StepText step={step} />
+              {step.time && <StepTime step={step} at={step.time} />} <StepText step={step} /> <NextWhy step={step} />
             </p>
           ),
       )}

@@ -200,7 +200,8 @@ class ITWebPage extends PageInBrowser {
         browser.awaitText("You may not list pods in all namespaces.");
         browser.fill("input#namespace", "default");
         browser.press(KeyName.Enter);
-        browser.awaitText("Nothing is wrong in default");
+        browser.awaitText("Not all could be checked");
+        browser.awaitText("You may not list Services, ");
         assertThat(browser.text()).doesNotContain("forbidden", "Secrets", "Changes", "Compare");
         browser.click("Pods");
         awaitRows("web");

@@ -11,6 +11,7 @@ import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
+import dev.troupe.multijvm.page.PageOfCluster;
 import dev.troupe.testkit.Browser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -260,34 +260,14 @@ class ITJavaApplications {
     @Test
     void thePodsPageChartsTheHeapAgainstTheLimit() throws IOException {
         awaitWell("steady");
-        ProcessBuilder command = new ProcessBuilder(
-                troupe.home().resolve("troupe").toString(),
-                "ui",
-                "--no-browser",
-                "--dir",
-                cluster.directory().toString());
-        command.environment().put("TROUPE_BUILD", "no");
-        Process ui = command.redirectErrorStream(true).start();
-        try (Browser browser = new Browser()) {
-            browser.open(Pattern.compile("http://\\S+")
-                    .matcher(ui.inputReader()
-                            .lines()
-                            .filter(line -> line.contains("http://"))
-                            .findFirst()
-                            .orElseThrow())
-                    .results()
-                    .findFirst()
-                    .orElseThrow()
-                    .group());
+        try (PageOfCluster page = PageOfCluster.open(cluster)) {
+            Browser browser = page.browser();
             browser.awaitText("node-2");
-            browser.evaluate(
-                    "location.hash = '#/k/pods/default/" + pod("steady").substring("pod/".length()) + "/usage'");
+            page.go("#/k/pods/default/" + pod("steady").substring("pod/".length()) + "/usage");
             browser.awaitTrue("document.querySelector('[aria-label^=\"Chart of JVM of container app.\"] canvas')");
             assertThat(browser.text())
                     .containsSubsequence("JVM of container app", "Limit 256 MiB")
                     .contains("Heap used", "Threads");
-        } finally {
-            ui.destroy();
         }
     }
 }
