@@ -1,0 +1,5 @@
+import{a,c,i,s}from"./tree.js";import{D as n,Pt as e}from"./page.js";function o(n){let r=i(n),t=(...a)=>{let c=r.getIn(a);return typeof c==`string`?c:``},[l,u]=[t(`apiVersion`),t(`kind`)];if((l===``||u===``||u===`List`)&&a(r),u!==`List`)return[{text:n,apiVersion:l,kind:u,namespace:t(`metadata`,`namespace`),name:t(`metadata`,`name`)}];let d=r.get(`items`);if(!c(d))throw new e(400,`A List needs the list items.`);return d.items.flatMap(a=>{let c=s(a)?a.range:null;if(!c)throw new e(400,`Each item of a List must be an object.`);return o(function(a,c,i){let s=a.slice(0,c).split(`
+`);return`
+`.repeat(s.length-1)+` `.repeat(s.at(-1)?.length??0)+a.slice(c,i)}(n,c[0],c[1]))})}var r=a=>n(a).flatMap(o),t=a=>a.map(({text:a})=>a.replace(/^\n*/,``).replace(/\n?$/,`
+`)).join(`---
+`);export{t as joined,r as manifests};
