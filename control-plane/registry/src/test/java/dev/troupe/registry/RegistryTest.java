@@ -77,9 +77,9 @@ class RegistryTest {
                         2000,
                         0,
                         Duration.ofDays(30),
-                        10,
+                        Integer.MAX_VALUE,
                         Duration.ofDays(1),
-                        false));
+                        true));
     }
 
     @Test
