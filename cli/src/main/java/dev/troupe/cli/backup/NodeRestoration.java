@@ -112,6 +112,10 @@ public final class NodeRestoration {
             say.accept("not restored: " + String.join(", ", restored.erased())
                     + ". When a Secret is deleted, its content is removed from history");
         }
+        if (!restored.outdated().isEmpty()) {
+            say.accept("restored in an earlier version: " + String.join(", ", restored.outdated())
+                    + ". Their last changes were erased with their deletion before a backup had them, so repeat those");
+        }
         if (!restored.incomplete().isEmpty()) {
             say.accept(
                     "changes of " + String.join(", ", restored.incomplete()) + " around this moment were dropped from"

@@ -120,6 +120,10 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             System.out.println("without the deleted Secrets "
                     + String.join(", ", result.restored().erased()));
         }
+        if (!result.restored().outdated().isEmpty()) {
+            System.out.println("with earlier versions of the deleted Secrets "
+                    + String.join(", ", result.restored().outdated()));
+        }
         System.out.printf(
                 "the backup restores %d objects from %d rows, up to revision %d%s%n",
                 result.verification().objects(),

@@ -91,6 +91,11 @@ public final class RowCipher {
         return manifest.startsWith(ENCRYPTED);
     }
 
+    /** Whether a row with this manifest needs no key, or one that is loaded. */
+    public boolean hasKeyFor(String manifest) {
+        return !isEncrypted(manifest) || (keys != null && keys.all().containsKey(manifest.split(" ", 3)[1]));
+    }
+
     /** Returns the original form of a row. */
     public Stored decrypt(String persistenceId, long sequenceNumber, Stored row) throws SQLException {
         if (!isEncrypted(row.manifest()) || !persistenceId.startsWith(SECRETS)) {

@@ -16,12 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
- * The roles, bindings, service accounts and names of Secrets at the end of one journal. A comparison of two states also finds the
+ * The roles, bindings, service accounts and identities of Secrets at the end of one journal. A comparison of two states also finds the
  * deletions whose rows have been compacted.
  */
 final class AccessState {
@@ -29,9 +28,8 @@ final class AccessState {
     private static final String IDENTITY =
             ResourceKey.clusterScoped(Resources.NAMESPACES, "kube-system").path();
 
-    /** The type of a Secret's row is its first byte, and is not encrypted. */
     private static final String LAST_ROWS = "SELECT DISTINCT ON (persistence_id) persistence_id, event_ser_manifest,"
-            + " CASE WHEN starts_with(persistence_id, ?) THEN substring(event_payload FROM 1 FOR 1) ELSE event_payload END"
+            + " event_payload, ordering, sequence_number"
             + " FROM event_journal WHERE starts_with(persistence_id, ?) OR persistence_id = ?"
             + " OR split_part(persistence_id, '/', 1) = ANY(?) ORDER BY persistence_id, ordering DESC";
 
@@ -39,24 +37,41 @@ final class AccessState {
 
     private final long head;
     private final Map<String, StoredObject> objects = new TreeMap<>();
-    private final Set<String> secrets = new TreeSet<>();
+    private final Map<String, SecretVersion> secrets = new TreeMap<>();
+    private final RowCipher cipher;
+
+    /** @param uid empty if its row cannot be decrypted */
+    private record SecretVersion(long revision, Optional<String> uid) {
+        boolean isCertainlySameAs(SecretVersion other) {
+            return hasBothUids(other) ? uid.equals(other.uid) : revision == other.revision;
+        }
+
+        boolean isCertainlyOtherThan(SecretVersion other) {
+            return hasBothUids(other) && !uid.equals(other.uid);
+        }
+
+        private boolean hasBothUids(SecretVersion other) {
+            return uid.isPresent() && other.uid.isPresent();
+        }
+    }
 
     /** An empty state, to which the rows of a backup are added. */
-    AccessState(long head) {
+    AccessState(long head, RowCipher cipher) {
+        this.cipher = cipher;
         this.head = head;
     }
 
-    static AccessState read(Connection connection, long head) throws SQLException {
-        AccessState state = new AccessState(head);
+    static AccessState read(Connection connection, long head, RowCipher cipher) throws SQLException {
+        AccessState state = new AccessState(head, cipher);
         try (PreparedStatement query = connection.prepareStatement(LAST_ROWS)) {
             query.setString(1, RowCipher.SECRETS);
-            query.setString(2, RowCipher.SECRETS);
-            query.setString(3, IDENTITY);
-            query.setArray(4, connection.createArrayOf("text", RevokedAccess.RESOURCES.toArray()));
+            query.setString(2, IDENTITY);
+            query.setArray(3, connection.createArrayOf("text", RevokedAccess.RESOURCES.toArray()));
             query.setFetchSize(FETCH_ROWS);
             try (ResultSet row = query.executeQuery()) {
                 while (row.next()) {
-                    state.put(row.getString(1), row.getString(2), row.getBytes(3));
+                    var stored = new RowCipher.Stored(row.getString(2), row.getBytes(3));
+                    state.put(row.getString(1), row.getLong(4), row.getLong(5), stored);
                 }
             }
         }
@@ -69,18 +84,36 @@ final class AccessState {
         if (id.equals(IDENTITY)
                 || id.startsWith(RowCipher.SECRETS)
                 || RevokedAccess.RESOURCES.contains(id.split("/", 2)[0])) {
-            put(id, Json.text(row, "manifest"), BackupReader.payload(row));
+            var stored = new RowCipher.Stored(Json.text(row, "manifest"), BackupReader.payload(row));
+            put(id, row.path("ordering").asLong(), row.path("sequence").asLong(), stored);
         }
     }
 
-    private void put(String id, String manifest, byte[] payload) {
+    private void put(String id, long revision, long sequence, RowCipher.Stored row) {
+        byte[] payload = row.payload();
         if (payload.length == 0 || payload[0] == 'D') {
             secrets.remove(id);
             objects.remove(id);
         } else if (id.startsWith(RowCipher.SECRETS)) {
-            secrets.add(id);
+            secrets.put(id, new SecretVersion(revision, uid(id, sequence, row)));
         } else {
-            objects.put(id, EntryCodec.decodeChange(payload, manifest).object());
+            objects.put(id, EntryCodec.decodeChange(payload, row.manifest()).object());
+        }
+    }
+
+    private Optional<String> uid(String id, long sequence, RowCipher.Stored row) {
+        if (!cipher.hasKeyFor(row.manifest())) {
+            return Optional.empty();
+        }
+        try {
+            RowCipher.Stored plain = cipher.decrypt(id, sequence, row);
+            return Optional.of(EntryCodec.decodeChange(plain.payload(), plain.manifest())
+                    .object()
+                    .header()
+                    .uid());
+        } catch (SQLException | RuntimeException damaged) {
+            // The damage may be the reason for the restoration, so it must not stop it.
+            return Optional.empty();
         }
     }
 
@@ -106,8 +139,24 @@ final class AccessState {
         return lines;
     }
 
-    /** The paths of the Secrets that a later state lacks. */
+    /** The paths of the Secrets that a later state lacks, or in whose place it has another one of the same name. */
     List<String> secretsMissingIn(AccessState later) {
-        return secrets.stream().filter(id -> !later.secrets.contains(id)).toList();
+        return secretsMissingIn(later, SecretVersion::isCertainlyOtherThan);
+    }
+
+    /** The same, and those that have changed in a way that cannot be decrypted. */
+    List<String> secretsPerhapsMissingIn(AccessState later) {
+        return secretsMissingIn(later, (own, other) -> !own.isCertainlySameAs(other));
+    }
+
+    private List<String> secretsMissingIn(AccessState later, BiPredicate<SecretVersion, SecretVersion> isReplaced) {
+        List<String> paths = new ArrayList<>();
+        secrets.forEach((id, own) -> {
+            SecretVersion other = later.secrets.get(id);
+            if (other == null || isReplaced.test(own, other)) {
+                paths.add(id);
+            }
+        });
+        return paths;
     }
 }

@@ -66,11 +66,18 @@ public final class Restoration {
      * @param head the newest revision that was restored
      * @param begins the first revision of the restored cluster
      * @param erased the Secrets that existed at the selected moment, but whose content is not in the backup any more
+     * @param outdated the Secrets of which the backup has only an earlier version than that of the selected moment
      * @param incomplete the resources of which changes around the selected moment were dropped from the history
      * @param revoked a sentence about each thing that did not go back, because it was revoked later
      */
     public record Restored(
-            long rows, long head, long begins, List<String> erased, List<String> incomplete, List<String> revoked) {}
+            long rows,
+            long head,
+            long begins,
+            List<String> erased,
+            List<String> outdated,
+            List<String> incomplete,
+            List<String> revoked) {}
 
     /**
      * What to restore.
@@ -243,8 +250,8 @@ public final class Restoration {
                 throw new IOException("the database contains a journal already, up to revision " + present
                         + "; --force replaces it permanently");
             }
-            Revocations revocations = Revocations.before(connection, options.newer());
             RowCipher cipher = restoreKeys(database, connection, settings, reader.keys(), options.keys());
+            Revocations revocations = Revocations.before(connection, cipher, options.newer());
             Sql.execute(
                     connection, "TRUNCATE event_journal, event_tag, snapshot, troupe_restoration, troupe_log_position");
             // Once for all rows instead of once per row.
@@ -258,7 +265,7 @@ public final class Restoration {
                     ? new RestoredMoment.Selected(reader.head(), 0)
                     : past.select(moment, reader.compacted(), reader.head());
             long head = selected.revision();
-            AccessState restored = AccessState.read(connection, head);
+            AccessState restored = AccessState.read(connection, head, cipher);
             AccessState newest = revocations.newestAfter(restored).orElse(restored);
             revocations.addMissingSecrets(restored, newest);
             Sql.execute(connection, "SELECT troupe_find_live_objects()");
@@ -269,18 +276,21 @@ public final class Restoration {
                     connection,
                     "UPDATE troupe_history SET compacted = " + reader.compacted() + ", swept = " + reader.compacted()
                             + ", forgotten_swept = 0; UPDATE troupe_forgotten SET revision = 0, without_upgrade = false");
-            List<String> erased = moment == null ? List.of() : past.deleteErased(begins);
+            ErasedSecrets.Result erased =
+                    moment == null ? ErasedSecrets.Result.NONE : ErasedSecrets.replace(connection, cipher);
             List<String> incomplete = DropRequests.restore(connection, dropped, reader.compacted(), head);
-            List<String> revoked = RevocationWriter.repeat(connection, cipher, revocations, head, erased);
+            List<String> revoked = RevocationWriter.repeat(connection, cipher, revocations, head, erased.deleted());
             List<String> returning = new ArrayList<>(restored.accessMissingIn(newest));
-            returning.addAll(RevocationWriter.remainingTokens(connection, cipher, restored.secretsMissingIn(newest)));
+            returning.addAll(
+                    RevocationWriter.remainingTokens(connection, cipher, restored.secretsPerhapsMissingIn(newest)));
             if (!returning.isEmpty()) {
                 options.consent().require(returning);
             }
             connection.commit();
             Sql.execute(connection, "ANALYZE event_journal");
             connection.commit();
-            return new Restored(rows - selected.deleted(), head, begins, erased, incomplete, revoked);
+            return new Restored(
+                    rows - selected.deleted(), head, begins, erased.deleted(), erased.outdated(), incomplete, revoked);
         }
     }
 

@@ -70,10 +70,14 @@ final class Revocations {
     /** The end of each journal that was read. */
     private final List<AccessState> states = new ArrayList<>();
 
+    private final RowCipher cipher;
+
     /** @param uid empty if it is encrypted */
     private record Deletion(long revision, String uid) {}
 
-    private Revocations() {}
+    private Revocations(RowCipher cipher) {
+        this.cipher = cipher;
+    }
 
     /**
      * Those in a database that is about to be replaced, as far as it can be read: its damage may be the reason for the restoration.
@@ -81,8 +85,9 @@ final class Revocations {
      * @param connection within a transaction
      * @param newer a backup whose revocations count too
      */
-    static Revocations before(Connection connection, @Nullable Path newer) throws IOException, SQLException {
-        Revocations revocations = new Revocations();
+    static Revocations before(Connection connection, RowCipher cipher, @Nullable Path newer)
+            throws IOException, SQLException {
+        Revocations revocations = new Revocations(cipher);
         if (newer != null) {
             revocations.read(newer);
         }
@@ -101,7 +106,7 @@ final class Revocations {
         JournalEntry list = null;
         try (InputStream file = new BufferedInputStream(Files.newInputStream(backup));
                 BackupReader reader = new BackupReader(file)) {
-            AccessState state = new AccessState(reader.head());
+            AccessState state = new AccessState(reader.head(), cipher);
             states.add(state);
             for (JsonNode row = reader.row(); row != null; row = reader.row()) {
                 state.add(row);
@@ -136,7 +141,7 @@ final class Revocations {
             }
         }
         add(list);
-        states.add(AccessState.read(connection, JournalReader.head(connection)));
+        states.add(AccessState.read(connection, JournalReader.head(connection), cipher));
     }
 
     /** The newest known state of the cluster, if that is later than the restored one. */
@@ -155,7 +160,7 @@ final class Revocations {
             return;
         }
         for (String id : restored.secretsMissingIn(newest)) {
-            if (id.startsWith(TOKENS)) {
+            if (staysDeleted(id)) {
                 deletions.merge(id, newest.head(), Math::max);
             } else {
                 secrets.computeIfAbsent(id, _ -> new HashSet<>()).add(new Deletion(newest.head(), ""));
@@ -163,12 +168,16 @@ final class Revocations {
         }
     }
 
+    private static boolean staysDeleted(String id) {
+        return id.equals(KEYS) || id.equals(POD_CA) || id.equals(ROTATION) || id.startsWith(TOKENS);
+    }
+
     /** The type of a row is not encrypted. */
     private void addIfDeletion(String id, long revision, String manifest, byte[] payload) {
         if (payload.length == 0 || payload[0] != 'D') {
             return;
         }
-        if (id.equals(KEYS) || id.equals(POD_CA) || id.equals(ROTATION) || id.startsWith(TOKENS)) {
+        if (staysDeleted(id)) {
             deletions.merge(id, revision, Math::max);
         } else {
             String uid = RowCipher.isEncrypted(manifest)

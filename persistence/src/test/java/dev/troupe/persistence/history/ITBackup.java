@@ -87,7 +87,7 @@ class ITBackup {
         }
 
         assertThat(restore(to, backup, false))
-                .isEqualTo(new Restoration.Restored(4, 4, ERA, List.of(), List.of(), List.of()));
+                .isEqualTo(new Restoration.Restored(4, 4, ERA, List.of(), List.of(), List.of(), List.of()));
 
         Journals.execute(from, "DELETE FROM event_journal WHERE ordering = 5");
         assertThat(column(to, ROWS)).isEqualTo(column(from, ROWS));
@@ -138,7 +138,7 @@ class ITBackup {
                 error -> {});
 
         assertThat(trial.restored())
-                .isEqualTo(new Restoration.Restored(7, 7, 3 * ERA, List.of(), List.of(), List.of()));
+                .isEqualTo(new Restoration.Restored(7, 7, 3 * ERA, List.of(), List.of(), List.of(), List.of()));
         assertThat(trial.verification().objects()).isEqualTo(4);
         assertThat(trial.verification().differences()).isZero();
     }
@@ -151,7 +151,7 @@ class ITBackup {
             backup = backup(node);
         }
         assertThat(restore(to, backup, false, new PointInTime.Revision(2)))
-                .isEqualTo(new Restoration.Restored(2, 2, ERA, List.of(), List.of(), List.of()));
+                .isEqualTo(new Restoration.Restored(2, 2, ERA, List.of(), List.of(), List.of(), List.of()));
         try (TestNode node = new TestNode(TestSystem.local(to))) {
             assertThat(state(node.persistence().history(), ERA))
                     .containsExactly(
