@@ -8,6 +8,8 @@ import dev.troupe.apicommands.manifest.Manifest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Decides which objects of the cluster belong to a file. Several of podman's names can become one name here, so each object that
@@ -16,8 +18,8 @@ import java.util.Optional;
 final class Ownership {
     static final String ORIGINAL_NAME = "troupe.dev/original-name";
 
-    /** The field manager of the objects with pods that version 0.4.0 and earlier ones have created. */
-    private static final String EARLIER_WORKLOAD_MANAGER = "Java-http-client";
+    /** The user lists in it all names that mean this object. It outlasts an apply, which overwrites the original name. */
+    private static final String SHARED_NAMES = "troupe.dev/shared-names";
 
     /** How an object of the cluster relates to the file's object of the same name. */
     private enum Relation {
@@ -49,6 +51,18 @@ final class Ownership {
         return Optional.ofNullable(ObjectMetaView.of(object).annotations().get(ORIGINAL_NAME));
     }
 
+    /** All names that the object stands for. */
+    private static Set<String> knownNames(JsonNode stored) {
+        Set<String> names = new TreeSet<>();
+        recordedName(stored).ifPresent(names::add);
+        for (String name : ObjectMetaView.of(stored).annotation(SHARED_NAMES).split(",", -1)) {
+            if (!name.isBlank()) {
+                names.add(name.strip());
+            }
+        }
+        return names;
+    }
+
     private static String originalName(ManifestTarget target) {
         return recordedName(target.manifest().object()).orElse(target.name());
     }
@@ -75,7 +89,7 @@ final class Ownership {
                 used.add(target);
             } else if (relation == Relation.EXISTING || relation == Relation.OTHER_NAME) {
                 conflicts.add(target + " exists already, but " + reason(target, stored.get())
-                        + ". Choose another name or namespace. " + remedy(target));
+                        + ". Choose another name or namespace. " + remedy(target, stored.get()));
             }
         }
         if (!conflicts.isEmpty()) {
@@ -88,7 +102,7 @@ final class Ownership {
     Optional<String> obstacleToDeletion(ManifestTarget target, JsonNode stored) {
         return switch (relation(target, stored)) {
             case OWN, OWN_UNRECORDED -> Optional.empty();
-            case EXISTING, OTHER_NAME -> Optional.of(reason(target, stored) + ". " + remedy(target));
+            case EXISTING, OTHER_NAME -> Optional.of(reason(target, stored) + ". " + remedy(target, stored));
         };
     }
 
@@ -110,9 +124,9 @@ final class Ownership {
 
     private Relation relation(ManifestTarget target, JsonNode stored) {
         String original = originalName(target);
-        Optional<String> recorded = recordedName(stored);
-        if (recorded.isPresent()) {
-            return recorded.get().equals(original) ? Relation.OWN : Relation.OTHER_NAME;
+        Set<String> names = knownNames(stored);
+        if (!names.isEmpty()) {
+            return names.contains(original) ? Relation.OWN : Relation.OTHER_NAME;
         }
         boolean isRenamed = !original.equals(target.name());
         if (!isOfEarlierVersion(target, stored)) {
@@ -123,8 +137,9 @@ final class Ownership {
     }
 
     private static boolean isOfEarlierVersion(ManifestTarget target, JsonNode stored) {
-        String manager = Workload.isWorkload(target.manifest()) ? EARLIER_WORKLOAD_MANAGER : KubeApi.MANAGER;
-        return ObjectMetaView.of(stored).managers().contains(manager);
+        return Workload.of(target.manifest().object())
+                .map(kind -> EarlierWorkloads.wasPlayed(kind, stored))
+                .orElseGet(() -> ObjectMetaView.of(stored).managers().contains(KubeApi.MANAGER));
     }
 
     /** Whether an earlier run of this file still uses the object. No pod names a Service, so there the run's existence is enough. */
@@ -158,12 +173,22 @@ final class Ownership {
                 : "kube play has not created it";
     }
 
-    private static String remedy(ManifestTarget target) {
+    /** An object that has a name keeps it, or the other file would be refused next. */
+    private static String remedy(ManifestTarget target, JsonNode stored) {
+        Set<String> names = knownNames(stored);
+        if (names.isEmpty()) {
+            return "If it belongs to this file, run: " + annotate(target, ORIGINAL_NAME, originalName(target));
+        }
+        names.add(originalName(target));
+        return "If these names mean the same object, run: " + annotate(target, SHARED_NAMES, String.join(",", names));
+    }
+
+    private static String annotate(ManifestTarget target, String annotation, String value) {
         String resource = target.collection().substring(target.collection().lastIndexOf('/') + 1);
         String namespace = target.namespace().isEmpty() ? "" : " -n " + target.namespace();
-        String value = originalName(target).replace("'", "'\\''");
-        return "If it belongs to this file, run: kubectl annotate --overwrite " + resource + '/' + target.name()
-                + namespace + ' ' + ORIGINAL_NAME + "='" + value + "'";
+        String quoted = value.replace("'", "'\\''");
+        return "kubectl annotate --overwrite " + resource + '/' + target.name() + namespace + ' ' + annotation + "='"
+                + quoted + "'";
     }
 
     private List<ManifestTarget> withReferenced(List<ManifestTarget> referenced) {

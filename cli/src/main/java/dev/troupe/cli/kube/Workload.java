@@ -44,6 +44,10 @@ public enum Workload {
         return object.at(podSpec);
     }
 
+    String podSpecPointer() {
+        return podSpec;
+    }
+
     /** How many pods it has when all have been started. A CronJob starts its pods later. */
     public int desiredPods(JsonNode object) {
         JsonNode spec = object.path("spec");

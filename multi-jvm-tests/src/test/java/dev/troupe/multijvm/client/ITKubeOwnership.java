@@ -128,6 +128,51 @@ class ITKubeOwnership {
     }
 
     @Test
+    void aPatchOfAJavaToolDoesNotMakeAWorkloadOneOfAnEarlierVersion() throws IOException {
+        String deployment = """
+                ---
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: %s}
+                spec:
+                  replicas: 0
+                  selector: {matchLabels: {app: web}}
+                  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: "busybox:1.37"}]}}
+                """;
+        String foreign = POD.formatted("web", "data") + deployment.formatted("web");
+        String asJava = "--field-manager=Java-http-client";
+        workspace.apply(foreign);
+        workspace.kubectl().run("set", "image", "pod/web", "deploy/web", "main=busybox:1.36", asJava);
+        workspace.kubectl().run("create", asJava, "-f", file(deployment.formatted("earlier")));
+
+        assertThat(play(1, foreign)).contains("Pod web exists already, but", "Deployment web exists already, but");
+        down(foreign + deployment.formatted("earlier"));
+        assertThat(workspace
+                        .kubectl()
+                        .run("get", "pods,deployments", "-o", "name")
+                        .lines())
+                .containsExactly("pod/web", "deployment.apps/web");
+    }
+
+    @Test
+    void thePrintedCommandsLetTwoFilesShareAnObjectUnderTwoNames() throws IOException {
+        String volume = CLAIM.formatted("My_Data") + SECRET.formatted("My_Login", "a");
+        String pod = SECRET.formatted("my-login", "a") + POD.formatted("web", "my-data");
+        play(0, volume);
+        for (String refusal : play(1, pod)
+                .lines()
+                .filter(line -> line.contains("run: kubectl "))
+                .toList()) {
+            String command = refusal.split("run: kubectl ")[1];
+            workspace.kubectl().run(command.replace("'", "").split(" "));
+        }
+        play(0, pod);
+        play(0, volume);
+        play(0, pod);
+        assertThat(play(1, CLAIM.formatted("my_data"))).contains("shared-names='My_Data,my-data,my_data'");
+    }
+
+    @Test
     void aNewVolumeSaysWhatItHidesAndStaysWhileAnotherPodUsesIt() throws IOException {
         String shop = CLAIM.formatted("data") + POD.formatted("shop", "data");
         assertThat(play(0, shop))

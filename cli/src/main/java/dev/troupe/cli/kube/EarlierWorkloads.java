@@ -1,0 +1,38 @@
+package dev.troupe.cli.kube;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Json;
+
+/**
+ * Recognizes the objects with pods that version 0.4.0 and earlier ones have created. Their field manager is that of every Java
+ * program without a name, so it counts only if it owns what no later change writes (ADR 143).
+ */
+final class EarlierWorkloads {
+    private static final String MANAGER = "Java-http-client";
+
+    private EarlierWorkloads() {}
+
+    static boolean wasPlayed(Workload kind, JsonNode stored) {
+        return stored.at("/metadata/managedFields")
+                .valueStream()
+                .filter(entry -> Json.text(entry, "manager").equals(MANAGER))
+                .anyMatch(entry -> isCreation(kind, stored, entry.path("fieldsV1")));
+    }
+
+    private static boolean isCreation(Workload kind, JsonNode stored, JsonNode fields) {
+        String containers = kind.podSpecPointer() + "/containers";
+        // A new image changes a container too, but only its author owns its name.
+        long named = fields.at(containers.replace("/", "/f:"))
+                .valueStream()
+                .filter(container -> container.has("f:name"))
+                .count();
+        return switch (kind) {
+            case REPLICA_SET, DEPLOYMENT, STATEFUL_SET, DAEMON_SET ->
+                fields.path("f:spec").has("f:selector");
+            case POD, JOB -> named > 0;
+            // These can get further containers later.
+            case REPLICATION_CONTROLLER, CRON_JOB ->
+                named == stored.at(containers).size();
+        };
+    }
+}
