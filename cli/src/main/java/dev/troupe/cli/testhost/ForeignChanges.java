@@ -8,6 +8,7 @@ import dev.troupe.api.codec.ManifestDocument;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.engine.MergeDiff;
 import dev.troupe.pki.client.RestRequest;
+import dev.troupe.pki.client.RestResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -172,19 +173,21 @@ final class ForeignChanges {
         if (found.filter(other -> ObjectMetaView.of(other).isTerminating()).isPresent()) {
             return false;
         }
-        ObjectNode original = ManifestDocument.withoutIdentity(object);
         ObjectNode patch = Json.object();
         if (found.isEmpty()) {
             String collection = path.substring(0, path.lastIndexOf('/'));
-            ClusterApi.checked(
-                    api.client()
-                            .post(collection)
-                            .body(RestRequest.JSON, original)
-                            .send(),
-                    path);
+            RestResponse response = api.client()
+                    .post(collection)
+                    .body(RestRequest.JSON, AssignedFields.forCreation(object))
+                    .send();
+            if (!response.ok()) {
+                AssignedFields.giveUpTaken(object, response.message());
+            }
+            ClusterApi.checked(response, path);
         } else {
             // The test's own client may have created another one of that name.
-            patch = MergeDiff.between(ManifestDocument.withoutIdentity((ObjectNode) found.get()), original);
+            patch = MergeDiff.between(
+                    AssignedFields.forPatch((ObjectNode) found.get()), AssignedFields.forPatch(object));
         }
         revert(path, new Undo.Patch(patch, object.at("/metadata/managedFields")));
         return true;

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,6 +52,9 @@ final class TestManifests {
     /** Paths at which an apply has found nothing. If its answer is lost, the next attempt finds its object. */
     private final Set<String> beingCreated = new HashSet<>();
 
+    /** The revision at which the run's first namespace was created. Empty before that. */
+    private final AtomicReference<String> firstRevision = new AtomicReference<>("");
+
     /** @param users the namespaces of the tests that have applied it. It is deleted after the last one */
     private record Created(ServedKinds.Served kind, String uid, Set<String> users) {}
 
@@ -61,6 +65,7 @@ final class TestManifests {
     }
 
     void add(TestSpace space) {
+        firstRevision.compareAndSet("", space.firstRevision());
         spaces.add(space.name());
     }
 
@@ -108,7 +113,7 @@ final class TestManifests {
             beingCreated.add(path);
         } else if (ObjectMetaView.of(before.get()).isTerminating()) {
             return Optional.of("an earlier one is still being deleted");
-        } else if (!beingCreated.contains(path) && !isOfRun(writer.space(), path, before.get())) {
+        } else if (!beingCreated.contains(path) && !isOfRun(path, before.get())) {
             return foreign.change(
                     writer,
                     path,
@@ -137,7 +142,7 @@ final class TestManifests {
     void merge(TestWriter writer, String path, JsonNode patch, Duration timeout) throws InterruptedException {
         TestWait.until(path + " to be changed", timeout, () -> {
             JsonNode before = api.find(path).orElseThrow(() -> new IllegalArgumentException(path + " does not exist"));
-            if (isOfRun(writer.space(), path, before)) {
+            if (isOfRun(path, before)) {
                 api.merge(path, patch);
                 return Optional.empty();
             }
@@ -151,7 +156,7 @@ final class TestManifests {
 
     void delete(TestWriter writer, NamedObject object) throws IOException {
         JsonNode before = object.get();
-        if (isOfRun(writer.space(), object.path(), before)) {
+        if (isOfRun(object.path(), before)) {
             api.delete(object.path());
         } else {
             foreign.delete(writer, object.path(), (ObjectNode) before);
@@ -159,7 +164,7 @@ final class TestManifests {
     }
 
     /** Whether the run has created the object or its namespace. */
-    private synchronized boolean isOfRun(TestSpace space, String path, JsonNode object) throws IOException {
+    private synchronized boolean isOfRun(String path, JsonNode object) throws IOException {
         ObjectMetaView metadata = ObjectMetaView.of(object);
         String namespace =
                 path.equals(ClusterApi.NAMESPACES + '/' + metadata.name()) ? metadata.name() : metadata.namespace();
@@ -167,7 +172,7 @@ final class TestManifests {
             return true;
         }
         // In the run's own cluster, only tests and their operators create objects.
-        return isOwnCluster && !existedBefore(space, path);
+        return isOwnCluster && !existedBefore(path);
     }
 
     boolean hasCreatedNamespace(String name) throws IOException {
@@ -183,12 +188,12 @@ final class TestManifests {
                         .isPresent();
     }
 
-    /** Whether the object existed when the test began. In doubt it did. */
-    private boolean existedBefore(TestSpace space, String path) throws IOException {
+    /** Whether the object existed when the run began. In doubt it did. */
+    private boolean existedBefore(String path) throws IOException {
         int slash = path.lastIndexOf('/');
         String selector = URLEncoder.encode("metadata.name=" + path.substring(slash + 1), StandardCharsets.UTF_8);
         RestResponse past = api.client()
-                .get(path.substring(0, slash) + "?resourceVersionMatch=Exact&resourceVersion=" + space.firstRevision()
+                .get(path.substring(0, slash) + "?resourceVersionMatch=Exact&resourceVersion=" + firstRevision.get()
                         + "&fieldSelector=" + selector)
                 .send();
         return !past.ok() || !past.body().path("items").isEmpty();
