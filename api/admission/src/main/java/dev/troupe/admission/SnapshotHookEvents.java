@@ -20,6 +20,6 @@ final class SnapshotHookEvents implements AdmissionPlugin {
             return PASS;
         }
         return CompletableFuture.failedFuture(ApiException.forbidden(
-                request.key(), "only nodes may write events whose names begin with " + SnapshotHooks.EVENT_PREFIX));
+                request.key(), "only nodes may write events with the name " + SnapshotHooks.EVENT_PREFIX + "UUID"));
     }
 }

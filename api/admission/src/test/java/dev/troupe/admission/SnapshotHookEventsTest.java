@@ -14,15 +14,20 @@ import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SnapshotHookEventsTest {
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
 
-    private ResourceKey recordRunAs(UserInfo caller) {
+    private ObjectNode run() {
         ResourceKey pod = ResourceKey.parse("pods/shop/db");
-        ObjectNode event = new SnapshotHooks.Run("a", pod, "u", "7", "db", SnapshotHooks.AFTER).event(clock.instant());
+        return new SnapshotHooks.Run("a", pod, "u", "7", "db", SnapshotHooks.AFTER).event(clock.instant());
+    }
+
+    private ResourceKey create(ObjectNode event, UserInfo caller) {
         WriteOptions options = WriteOptions.internal(caller, "test", clock.instant());
         TestChain.before(cluster, clock)
                 .write(new WriteRequest.Create(Builders.key(event), event, options))
@@ -31,13 +36,28 @@ class SnapshotHookEventsTest {
         return Builders.key(event);
     }
 
-    @Test
-    void onlyNodesRecordRuns() {
+    @BeforeEach
+    void createNamespace() {
         ObjectNode namespace = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         namespace.putObject("metadata").put("name", "shop");
         cluster.put(namespace);
-        assertThat(cluster.find(recordRunAs(UserInfo.node("a")))).isPresent();
-        assertThatThrownBy(() -> recordRunAs(new UserInfo("bob", List.of())))
-                .hasMessageContaining("only nodes may write events whose names begin with troupe-snapshot-hook.");
+    }
+
+    @Test
+    void anOrdinaryEventAboutAnObjectOfSuchANameIsAcceptedAndIsNoRun() {
+        for (String pod : List.of("troupe-snapshot-hook", SnapshotHooks.EVENT_PREFIX + new UUID(1, 2))) {
+            ObjectNode event = run();
+            Json.child(event, "metadata").put("name", pod + ".18a3f0c2d4e5b678");
+            assertThat(SnapshotHooks.isEvent(Builders.key(event))).as(pod).isFalse();
+            assertThat(cluster.find(create(event, new UserInfo("bob", List.of()))))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void onlyNodesRecordRuns() {
+        assertThat(cluster.find(create(run(), UserInfo.node("a")))).isPresent();
+        assertThatThrownBy(() -> create(run(), new UserInfo("bob", List.of())))
+                .hasMessageContaining("only nodes may write events with the name troupe-snapshot-hook.UUID");
     }
 }

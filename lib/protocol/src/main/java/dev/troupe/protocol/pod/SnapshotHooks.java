@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** The commands that a pod wants before and after a snapshot of one of its volumes, and the Events that record their runs (ADR 144). */
 public final class SnapshotHooks {
@@ -19,8 +20,12 @@ public final class SnapshotHooks {
     public static final String AFTER = "local.troupe.dev/after-snapshot";
     public static final String CONTAINER = "local.troupe.dev/snapshot-container";
 
-    /** The names of the Events begin with it. Only nodes may write these, because they become entries of the audit log. */
+    /** The name of each Event is this and a UUID. Only nodes may write these, because they become entries of the audit log. */
     public static final String EVENT_PREFIX = "troupe-snapshot-hook.";
+
+    /** An ordinary Event is named after its object, but ends with a dot and a number. So no object's name can make it match. */
+    private static final Pattern EVENT_NAME =
+            Pattern.compile(Pattern.quote(EVENT_PREFIX) + "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private static final String IN_CONTAINERS = "spec.containers{";
 
@@ -44,7 +49,8 @@ public final class SnapshotHooks {
 
     /** Whether an object is the Event of a run. */
     public static boolean isEvent(ResourceKey key) {
-        return key.resource().equals(Resources.EVENTS) && key.name().startsWith(EVENT_PREFIX);
+        return key.resource().equals(Resources.EVENTS)
+                && EVENT_NAME.matcher(key.name()).matches();
     }
 
     /**
