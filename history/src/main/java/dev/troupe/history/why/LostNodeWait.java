@@ -25,6 +25,9 @@ record LostNodeWait(ChangeFeed feed, StoredObject pod, Predicate<String> mayList
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
     private static final String NEXT_TIME = "for a fast failover next time, add the annotation " + StopAfter.ANNOTATION
             + ": 30s to the pod template after this outage; a node that is cut off then stops the pod itself";
+    private static final String SUSPENDED =
+            "while many nodes do not answer, their pods are neither evicted nor replaced, even with "
+                    + StopAfter.ANNOTATION + "; the node then has the event FailoverSuspended";
 
     /** Empty if the pod does not wait for such a reason. */
     Optional<WhyAnswer> answer() {
@@ -41,9 +44,23 @@ record LostNodeWait(ChangeFeed feed, StoredObject pod, Predicate<String> mayList
                 || status.condition(NodeLost.CONDITION).isTrue()) {
             return false;
         }
+        return !unreachableEffects().isEmpty();
+    }
+
+    /**
+     * The brake against mass evictions is not stored, but it withholds this taint. So does a short wait after an orderly shutdown, or
+     * for the evictions of other nodes.
+     */
+    private boolean mayBeSuspended() {
+        return !unreachableEffects().contains("NoExecute");
+    }
+
+    private List<String> unreachableEffects() {
         return feed.find(ResourceKey.clusterScoped(Resources.NODES, node())).stream()
                 .flatMap(node -> node.asNode().spec().taints().stream())
-                .anyMatch(taint -> taint.key().equals("node.kubernetes.io/unreachable"));
+                .filter(taint -> taint.key().equals("node.kubernetes.io/unreachable"))
+                .map(taint -> taint.effect())
+                .toList();
     }
 
     private List<String> lines() {
@@ -57,20 +74,28 @@ record LostNodeWait(ChangeFeed feed, StoredObject pod, Predicate<String> mayList
         }
         Optional<Duration> stopAfter = ExclusivePods.certainlyStoppedAfter(pod, feed);
         if (stopAfter.isPresent()) {
-            return List.of(
-                    "it is replaced when the node has certainly stopped it, " + GoDuration.text(stopAfter.get())
-                            + " after the end of the node's lease and of any restart grace",
-                    fencing());
+            String replacement = "it is replaced when the node has certainly stopped it, "
+                    + GoDuration.text(stopAfter.get()) + " after the end of the node's lease and of any restart grace";
+            return mayBeSuspended()
+                    ? List.of(SUSPENDED, "otherwise " + replacement, fencing())
+                    : List.of(replacement, fencing());
         }
+        String outlook = mayBeSuspended() ? SUSPENDED : NEXT_TIME;
         if (isExclusive) {
             return List.of(
-                    "it must never run twice, so it waits until the node returns or is fenced", fencing(), NEXT_TIME);
+                    "it must never run twice, so it waits until the node returns or is fenced", fencing(), outlook);
         }
         String reason = "it gets no early replacement, because " + noSurge.get().reasonFor(mayList);
-        String until = pod.header().terminating()
-                ? "its deletion, and with it a rollout with Recreate, waits until the node returns or is fenced"
+        return List.of(reason, until(), fencing(), outlook);
+    }
+
+    private String until() {
+        if (pod.header().terminating()) {
+            return "its deletion, and with it a rollout with Recreate, waits until the node returns or is fenced";
+        }
+        return mayBeSuspended()
+                ? "it waits until the node returns or is fenced; no eviction is scheduled so far"
                 : "it waits until the node returns or is fenced, or until its eviction, by default after 300 seconds";
-        return List.of(reason, until, fencing(), NEXT_TIME);
     }
 
     private String fencing() {

@@ -27,15 +27,19 @@ final class LostNodeWaitTest {
 
     @BeforeEach
     void loseTheNodeOfAReplica() {
+        taintNode("NoExecute");
+        strategy("type: Recreate");
+        shop.write("alice", null, shop.object("apps/v1", "ReplicaSet", "web-one", ownedBy("Deployment", "web"), ""));
+        pod("");
+    }
+
+    private void taintNode(String effect) {
         ObjectNode node = Builders.node("a").tree();
         node.withArray("/spec/taints")
                 .addObject()
                 .put("key", "node.kubernetes.io/unreachable")
-                .put("effect", "NoExecute");
+                .put("effect", effect);
         server.cluster.put(node);
-        strategy("type: Recreate");
-        shop.write("alice", null, shop.object("apps/v1", "ReplicaSet", "web-one", ownedBy("Deployment", "web"), ""));
-        pod("");
     }
 
     private static String ownedBy(String kind, String name) {
@@ -80,6 +84,20 @@ final class LostNodeWaitTest {
                 .asString()
                 .contains("troupe.dev/stop-after");
         assertThat(waits("deploy/web")).isEqualTo(waits("pod/web-a"));
+    }
+
+    @Test
+    void nothingIsPromisedWhileTheNodeIsSparedFromEvictions() throws Exception {
+        taintNode("NoSchedule");
+        for (String stopAfter : List.of("", "troupe.dev/stop-after: never", "troupe.dev/stop-after: 30s")) {
+            pod(", annotations: {" + stopAfter + '}');
+            assertThat(waits("pod/web-a"))
+                    .as(stopAfter)
+                    .contains(FENCE)
+                    .anyMatch(line -> line.contains("FailoverSuspended"))
+                    .noneMatch(line -> line.contains("300 seconds") || line.contains("fast failover"))
+                    .noneMatch(line -> line.startsWith("it is replaced"));
+        }
     }
 
     @Test
