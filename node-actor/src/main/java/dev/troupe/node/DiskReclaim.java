@@ -11,14 +11,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the disk's reserve (ADR 140). Reclaimable data is deleted at once. Irreplaceable data stays while pods use the room above
- * their requests, and if its deletion would not free the reserve.
+ * Frees the disk's reserve (ADR 140). Reclaimable data and the containers of finished pods are deleted at once. Irreplaceable data
+ * stays while pods use the room above their requests, and if its deletion would not help.
  */
 final class DiskReclaim {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReclaim.class);
@@ -38,12 +39,13 @@ final class DiskReclaim {
         FREED,
         /** Nothing more can be deleted now. */
         NOT_FREED,
-        /** Irreplaceable data will be deleted, unless a later measurement finds pods above their request. */
+        /** A later measurement must show what removed containers have freed, or confirm that irreplaceable data goes. */
         UNDECIDED
     }
 
     private final DiskBudget disk;
     private final EvictionCandidates pods;
+    private final FinishedPods finished;
     private final InstantSource clock;
     private final Path state;
 
@@ -52,9 +54,16 @@ final class DiskReclaim {
 
     private volatile Instant nextRetry = Instant.MIN;
 
+    /** Pods that finish one after another must not put off evictions for ever. */
+    private volatile Instant nextWaitForContainers = Instant.MIN;
+
+    /** Whether the last deletion has left data that promises room. Evictions do not wait for that promise again. */
+    private volatile boolean hasDeletionFailed;
+
     DiskReclaim(NodeAgent.Parts parts) {
         this.disk = parts.disk();
         this.pods = new EvictionCandidates(parts);
+        this.finished = new FinishedPods(parts);
         this.clock = parts.clock();
         this.state = parts.settings().paths().state();
     }
@@ -63,44 +72,54 @@ final class DiskReclaim {
     void reset() {
         dueSince = null;
         nextRetry = Instant.MIN;
+        hasDeletionFailed = false;
     }
 
     /** Blocks. Only one run may be active at a time. */
     Result run(Need need) {
+        Instant since = dueSince;
+        dueSince = null; // Only a run that calls for the deletion too continues the confirmation.
         boolean hasLacked = disk.lacksRoom();
         Outcome reclaimable = disk.deleteReclaimable(need);
+        if (hasLacked && !disk.lacksRoom()) {
+            reset();
+            return Result.FREED;
+        }
+        if (reclaimable == Outcome.PENDING) {
+            return Result.NOT_FREED;
+        }
+        Instant now = clock.instant();
+        if (finished.removeFiles() && !now.isBefore(nextWaitForContainers)) {
+            nextWaitForContainers = now.plus(RETRY_INTERVAL);
+            return Result.UNDECIDED;
+        }
         if (!disk.lacksRoom()) {
             reset();
             return hasLacked ? Result.FREED : Result.NOT_FREED;
         }
-        if (reclaimable == Outcome.PENDING
-                || (!need.isUrgent() && clock.instant().isBefore(nextRetry))) {
+        if (!need.isUrgent() && now.isBefore(nextRetry)) {
             return Result.NOT_FREED;
         }
         try {
-            return deleteIrreplaceable(need);
+            return deleteIrreplaceable(need, Objects.requireNonNullElse(since, now), now);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Result deleteIrreplaceable(Need need) throws IOException {
-        Instant now = clock.instant();
-        if (podsGoFirst() || !disk.canFreeReserve()) {
-            dueSince = null;
+    private Result deleteIrreplaceable(Need need, Instant since, Instant now) throws IOException {
+        if (podsGoFirst() || !disk.canMakeRoom(need)) {
+            hasDeletionFailed = false;
             nextRetry = now.plus(RETRY_INTERVAL);
             return Result.NOT_FREED;
         }
-        Instant since = dueSince;
-        if (since == null) {
-            dueSince = now;
-            return Result.UNDECIDED;
-        }
         if (now.isBefore(since.plus(CONFIRMATION))) {
-            return Result.UNDECIDED;
+            dueSince = since;
+            return hasDeletionFailed ? Result.NOT_FREED : Result.UNDECIDED;
         }
         disk.deleteIrreplaceable(need);
         if (disk.lacksRoom()) {
+            hasDeletionFailed = disk.canMakeRoom(need);
             nextRetry = now.plus(RETRY_INTERVAL);
             return Result.NOT_FREED;
         }

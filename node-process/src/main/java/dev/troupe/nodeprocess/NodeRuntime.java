@@ -80,6 +80,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -291,8 +292,11 @@ final class NodeRuntime {
         StorageSettings storage = StorageSettings.of(config.getConfig("troupe.node"));
         boolean isExternal = CriSettings.from(config).isPresent();
         Path images = node.data().resolve("containerd");
+        LongPredicate hasImages = size -> isExternal || size == DiskBudget.diskBytes(images);
         return new DiskBudget(
-                node.data(), size -> storage.reserveBytes(size, isExternal || size == DiskBudget.diskBytes(images)));
+                node.data(),
+                size -> storage.reserveBytes(size, hasImages.test(size)),
+                size -> storage.thresholdBytes(size, hasImages.test(size)));
     }
 
     private void listenForShutdown(ActorRef<NodeAgentSupervisor.Command> agent) {

@@ -86,16 +86,21 @@ public final class PodFolders {
                 try (Stream<Path> logs = Files.list(paths.logs())) {
                     for (Path log : logs.filter(p -> p.getFileName().toString().endsWith("_" + uid))
                             .toList()) {
-                        kept.keepAll(log);
-                        LogHandover.offerAll(log);
-                        FileTrees.delete(log);
-                        links.remove(log);
+                        removeLogs(log);
                     }
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Removes the folder with a pod's logs, after they have been handed over to be kept. */
+    public void removeLogs(Path podLogs) throws IOException {
+        kept.keepAll(podLogs);
+        LogHandover.offerAll(podLogs);
+        FileTrees.delete(podLogs);
+        links.remove(podLogs);
     }
 
     /** Removes an instance's log with its rotated parts. */

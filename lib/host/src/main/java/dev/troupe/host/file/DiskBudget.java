@@ -8,12 +8,15 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,29 +27,44 @@ public final class DiskBudget {
     /** The share of a disk that not even a backup uses. */
     private static final int FLOOR_PERCENT = 2;
 
+    /** Deletions for a threshold or the floor free this share more, so that the next write does not undo them. */
+    private static final int HEADROOM_PERCENT = 1;
+
     /** What a disk lacks on which nobody needs room. */
     private static final long NO_LACK = Long.MIN_VALUE;
 
     private final Path folder;
     private final LongUnaryOperator reserve;
+    private final LongUnaryOperator threshold;
 
     /** The budgets of one node share these two. */
     private final Map<Expendable, Reclaimer> reclaimers;
 
     private final List<DiskBudget> budgets;
 
+    /** A budget for a disk on which no pods are evicted. */
+    public DiskBudget(Path folder, LongUnaryOperator reserve) {
+        this(folder, reserve, _ -> 0);
+    }
+
     /**
      * @param folder a place on the disk, which need not exist yet
      * @param reserve gives the bytes that must stay free, for the disk's size in bytes
+     * @param threshold gives the free bytes at which evictions end, for the disk's size in bytes
      */
-    public DiskBudget(Path folder, LongUnaryOperator reserve) {
-        this(folder, reserve, new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
+    public DiskBudget(Path folder, LongUnaryOperator reserve, LongUnaryOperator threshold) {
+        this(folder, reserve, threshold, new ConcurrentHashMap<>(), new CopyOnWriteArrayList<>());
     }
 
     private DiskBudget(
-            Path folder, LongUnaryOperator reserve, Map<Expendable, Reclaimer> reclaimers, List<DiskBudget> budgets) {
+            Path folder,
+            LongUnaryOperator reserve,
+            LongUnaryOperator threshold,
+            Map<Expendable, Reclaimer> reclaimers,
+            List<DiskBudget> budgets) {
         this.folder = folder;
         this.reserve = reserve;
+        this.threshold = threshold;
         this.reclaimers = reclaimers;
         this.budgets = budgets;
         budgets.add(this);
@@ -60,7 +78,7 @@ public final class DiskBudget {
     /** A budget by the same rule for the disk of that folder, which leaves at least this share free. Data gives way for it too. */
     public DiskBudget forFolder(Path other, int minFreePercent) {
         LongUnaryOperator raised = size -> Math.max(reserve.applyAsLong(size), size / 100 * minFreePercent);
-        return new DiskBudget(other, raised, reclaimers, budgets);
+        return new DiskBudget(other, raised, threshold, reclaimers, budgets);
     }
 
     /** Keeps a reserve on the disk of that folder too, unless it has one. */
@@ -110,7 +128,7 @@ public final class DiskBudget {
         if (hasRoom(bytes)) {
             return;
         }
-        var _ = deleteReclaimable(new Demand(Need.COPY, List.of(this), bytes));
+        var _ = deleteReclaimable(new Demand(Need.COPY, List.of(this), _ -> bytes));
         if (!hasRoom(bytes)) {
             throw tooFull(reserveBytes(), bytes);
         }
@@ -167,7 +185,7 @@ public final class DiskBudget {
 
     /** Deletes the data that the node can fetch or make again. Returns {@link Outcome#PENDING} if later steps must wait for that. */
     public Outcome deleteReclaimable(Need need) {
-        return deleteReclaimable(new Demand(raisedAtFloor(need), budgets, 0));
+        return deleteReclaimable(new Demand(raisedAtFloor(need), budgets, _ -> 0));
     }
 
     private Outcome deleteReclaimable(Demand demand) {
@@ -183,48 +201,65 @@ public final class DiskBudget {
         return budgets.stream().anyMatch(DiskBudget::isBelowFloor) ? Need.FLOOR : need;
     }
 
-    /** Whether {@link #deleteIrreplaceable} would free a reserve that is not free now. */
-    public boolean canFreeReserve() throws IOException {
-        return !freedBy(ReclaimOrder.IRREPLACEABLE).isEmpty();
+    /** Whether {@link #deleteIrreplaceable} would delete anything. */
+    public boolean canMakeRoom(Need need) throws IOException {
+        return !demandOn(ReclaimOrder.IRREPLACEABLE, need).budgets().isEmpty();
     }
 
     /**
-     * Deletes irreplaceable data, but only on the disks whose reserve becomes free by that. A step may free less than it has
-     * promised, so the remaining ones are estimated again before each.
+     * Deletes irreplaceable data, but only where that frees the reserve, ends a shortage, or lifts the disk off its floor. A step may
+     * free less than it has promised, so the remaining ones are estimated again before each.
      */
     public void deleteIrreplaceable(Need need) throws IOException {
         List<Expendable> kinds = ReclaimOrder.IRREPLACEABLE;
         for (int next = 0; next < kinds.size(); next++) {
-            Demand demand = new Demand(raisedAtFloor(need), freedBy(kinds.subList(next, kinds.size())), 0);
+            Demand demand = demandOn(kinds.subList(next, kinds.size()), need);
             if (demand.budgets().isEmpty() || !ReclaimOrder.goesOn(demand.need(), step(kinds.get(next), demand))) {
                 return;
             }
         }
     }
 
-    /** The budgets that lack room, and would have it without these kinds of data. */
-    private List<DiskBudget> freedBy(List<Expendable> kinds) throws IOException {
-        List<DiskBudget> freed = new ArrayList<>();
+    /** The demand of the budgets that would reach a goal without these kinds of data. */
+    private Demand demandOn(List<Expendable> kinds, Need need) throws IOException {
+        Map<DiskBudget, Long> beyondReserve = new HashMap<>();
         for (DiskBudget budget : budgets) {
-            if (budget.isFreedBy(kinds)) {
-                freed.add(budget);
+            OptionalLong goal = budget.reachableGoal(kinds, need);
+            if (goal.isPresent()) {
+                long headroom = diskBytes(budget.folder) / 100 * HEADROOM_PERCENT;
+                beyondReserve.put(budget, Math.min(0, goal.getAsLong() - budget.reserveBytes() + headroom));
             }
         }
-        return freed;
+        return new Demand(
+                raisedAtFloor(need),
+                List.copyOf(beyondReserve.keySet()),
+                budget -> beyondReserve.getOrDefault(budget, 0L));
     }
 
-    private boolean isFreedBy(List<Expendable> kinds) throws IOException {
-        long lack = -spareBytes();
-        if (lack <= 0) {
-            return false;
+    /** The highest of the reserve, the threshold and the floor that is not free, and would be free without these kinds of data. */
+    private OptionalLong reachableGoal(List<Expendable> kinds, Need need) throws IOException {
+        long reserved = reserveBytes();
+        long free = existing(folder).getUsableSpace();
+        if (free >= reserved) {
+            return OptionalLong.empty();
         }
+        long expendable = expendableBytes(kinds, reserved - free);
+        long endOfShortage = need.isUrgent() ? threshold.applyAsLong(diskBytes(folder)) : 0;
+        return LongStream.of(reserved, endOfShortage, floorBytes())
+                .filter(goal -> goal > free && goal - free <= expendable)
+                .max();
+    }
+
+    /** Measuring reads many files, so it stops when it has found enough. */
+    private long expendableBytes(List<Expendable> kinds, long enough) {
+        long bytes = 0;
         for (Expendable kind : kinds) {
-            lack -= expendableBytes(kind);
-            if (lack <= 0) {
-                return true;
+            bytes += expendableBytes(kind);
+            if (bytes >= enough) {
+                break;
             }
         }
-        return false;
+        return bytes;
     }
 
     private long expendableBytes(Expendable kind) {
@@ -247,14 +282,15 @@ public final class DiskBudget {
         }
     }
 
-    /** Each of the budgets wants its reserve, and so many further bytes. */
-    private record Demand(Need need, List<DiskBudget> budgets, long bytes) implements Reclaimer.Lack {
+    /** Each of the budgets wants its reserve, and so many further bytes. A negative number asks for a part of the reserve. */
+    private record Demand(Need need, List<DiskBudget> budgets, ToLongFunction<DiskBudget> bytes)
+            implements Reclaimer.Lack {
         @Override
         public long bytesOn(Path other) throws IOException {
             long lack = NO_LACK;
             for (DiskBudget budget : budgets) {
                 if (isSameDisk(budget.folder, other)) {
-                    lack = Math.max(lack, bytes - budget.spareBytes());
+                    lack = Math.max(lack, bytes.applyAsLong(budget) - budget.spareBytes());
                 }
             }
             return lack;

@@ -21,6 +21,7 @@ class DiskBudgetTest {
 
     private final AtomicLong reserve = new AtomicLong();
     private final List<Expendable> deleted = new ArrayList<>();
+    private long demandedBytes;
 
     @Test
     void countsTheBytesToBeWrittenInAFolderThatDoesNotExistYet() throws IOException {
@@ -69,8 +70,9 @@ class DiskBudgetTest {
     private void offer(DiskBudget budget, Expendable kind, long promisedBytes) {
         budget.setReclaimer(kind, new Reclaimer() {
             @Override
-            public Outcome reclaim(Lack lack) {
+            public Outcome reclaim(Lack lack) throws IOException {
                 deleted.add(kind);
+                demandedBytes = lack.bytesOn(folder);
                 return Outcome.DONE;
             }
 
@@ -85,14 +87,32 @@ class DiskBudgetTest {
     void irreplaceableDataGoesOnlyWhileWhatIsLeftWouldFreeTheReserve() throws IOException {
         DiskBudget budget = full();
         offer(budget, Expendable.SCHEDULED_SNAPSHOTS, reserve.get() / 3 * 2);
-        assertThat(budget.canFreeReserve()).isFalse();
+        assertThat(budget.canMakeRoom(Need.FLOOR)).isFalse();
         budget.deleteIrreplaceable(Need.FLOOR);
         assertThat(deleted).isEmpty();
 
         offer(budget, Expendable.STANDBY_COPIES, reserve.get() / 3 * 2);
-        assertThat(budget.canFreeReserve()).isTrue();
+        assertThat(budget.canMakeRoom(Need.FLOOR)).isTrue();
         budget.deleteIrreplaceable(Need.FLOOR);
         assertThat(deleted).containsExactly(Expendable.STANDBY_COPIES);
+    }
+
+    @Test
+    void irreplaceableDataGoesAsFarAsThatEndsAShortage() throws IOException {
+        long size = DiskBudget.diskBytes(folder);
+        DiskBudget budget = new DiskBudget(folder, _ -> 100 * size, _ -> 10 * size);
+        offer(budget, Expendable.KEPT_LOGS, 8 * size);
+        budget.deleteIrreplaceable(Need.SHORTAGE);
+        assertThat(deleted).as("the shortage would remain").isEmpty();
+
+        offer(budget, Expendable.KEPT_LOGS, 20 * size);
+        budget.deleteIrreplaceable(Need.RESERVE);
+        assertThat(deleted).as("no pod would be evicted").isEmpty();
+
+        assertThat(budget.canMakeRoom(Need.SHORTAGE)).isTrue();
+        budget.deleteIrreplaceable(Need.SHORTAGE);
+        assertThat(deleted).containsExactly(Expendable.KEPT_LOGS);
+        assertThat(demandedBytes).isBetween(9 * size, 11 * size);
     }
 
     @Test

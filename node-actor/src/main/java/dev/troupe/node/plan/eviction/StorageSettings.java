@@ -45,10 +45,15 @@ public record StorageSettings(
 
     /** The bytes that Troupe's own data leaves free on a disk of this size, so that it causes neither an eviction nor a collection of images. */
     public long reserveBytes(long size, boolean hasImages) {
+        long collection = size / 100 * Math.min(100 - images.highPercent(), MAX_IMAGE_GC_FREE_PERCENT);
+        return Math.max(thresholdBytes(size, hasImages), hasImages ? collection : 0) + size / 100 * MARGIN_PERCENT;
+    }
+
+    /** The free bytes at which evictions end on a disk of this size. */
+    public long thresholdBytes(long size, boolean hasImages) {
         long node = highest(EvictionSignal.NODE_BYTES, thresholds.nodeBytes(), size);
         long image = highest(EvictionSignal.IMAGE_BYTES, thresholds.imageBytes(), size);
-        long collection = size / 100 * Math.min(100 - images.highPercent(), MAX_IMAGE_GC_FREE_PERCENT);
-        return Math.max(node, hasImages ? Math.max(image, collection) : 0) + size / 100 * MARGIN_PERCENT;
+        return Math.max(node, hasImages ? image : 0);
     }
 
     /** The inodes that Troupe's own data leaves free on a disk with so many of them. */

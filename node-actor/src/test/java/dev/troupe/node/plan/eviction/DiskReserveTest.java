@@ -3,6 +3,7 @@ package dev.troupe.node.plan.eviction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +25,13 @@ class DiskReserveTest {
                 .withFallback(ConfigFactory.load().getConfig("troupe.node")));
         assertThat(storage.reserveBytes(100L << 30, true)).isEqualTo(withImages << 30);
         assertThat(storage.reserveBytes(100L << 30, false)).isEqualTo(withoutImages << 30);
+    }
+
+    @Test
+    void theCollectionOfImagesIsNoThresholdOfEviction() {
+        StorageSettings storage = StorageSettings.of(ConfigFactory.parseString("image-gc-high-threshold-percent = 80")
+                .withFallback(ConfigFactory.load().getConfig("troupe.node")));
+        assertThat(storage.thresholdBytes(100L << 30, true)).isEqualTo(15L << 30);
+        assertThat(storage.thresholdBytes(100L << 30, false)).isEqualTo(10L << 30);
     }
 }

@@ -1,0 +1,90 @@
+package dev.troupe.node;
+
+import dev.troupe.api.Failures;
+import dev.troupe.api.Resources;
+import dev.troupe.node.plan.Pods;
+import dev.troupe.node.plan.config.Labels;
+import dev.troupe.node.plan.config.SandboxPlan;
+import dev.troupe.node.pod.PodFolders;
+import dev.troupe.node.port.ContainerFilter;
+import dev.troupe.node.port.ContainerState;
+import dev.troupe.node.port.ContainerSummary;
+import dev.troupe.protocol.feed.FeedFilter;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Removes the containers and logs of the pods that have succeeded or failed. The API keeps their status. Every method blocks. */
+final class FinishedPods {
+    private static final Logger LOG = LoggerFactory.getLogger(FinishedPods.class);
+
+    private final NodeAgent.Parts parts;
+    private final PodFolders folders;
+
+    FinishedPods(NodeAgent.Parts parts) {
+        this.parts = parts;
+        this.folders = new PodFolders(parts.settings().paths());
+    }
+
+    /** Returns whether anything was removed. Failures are only logged, because other data can still give way. */
+    boolean removeFiles() {
+        FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
+        List<Pod> finished = parts.feed().list(ours).objects().stream()
+                .map(object -> object.as(Pod.class))
+                .filter(Pods::hasTerminalPhase)
+                .toList();
+        List<ContainerSummary> containers;
+        try {
+            containers = finished.isEmpty() ? List.of() : containers();
+        } catch (CompletionException e) {
+            LOG.warn("cannot list the containers of finished pods: {}", Failures.text(e));
+            return false;
+        }
+        boolean hasRemoved = false;
+        for (Pod pod : finished) {
+            try {
+                hasRemoved |= removeFiles(pod, containersOf(pod, containers));
+            } catch (IOException | CompletionException e) {
+                LOG.warn("cannot remove the containers of pod {}: {}", Pods.describe(pod), Failures.text(e));
+            }
+        }
+        return hasRemoved;
+    }
+
+    private List<ContainerSummary> containers() {
+        ContainerFilter ours =
+                new ContainerFilter("", SandboxPlan.nodeLabel(parts.settings().name()));
+        return parts.runtime().listContainers(ours).toCompletableFuture().join();
+    }
+
+    /** The oldest come first. If an earlier run outlasted the last one, the pod's status would show its exit code. */
+    private static List<ContainerSummary> containersOf(Pod pod, List<ContainerSummary> all) {
+        String uid = pod.getMetadata().getUid();
+        return all.stream()
+                .filter(container -> uid.equals(container.labels().get(Labels.POD_UID)))
+                .sorted(Comparator.comparingInt(ContainerSummary::attempt))
+                .toList();
+    }
+
+    private boolean removeFiles(Pod pod, List<ContainerSummary> containers) throws IOException {
+        // Others can set the phase of a pod that still runs.
+        if (containers.stream().anyMatch(container -> container.state() == ContainerState.RUNNING)) {
+            return false;
+        }
+        for (ContainerSummary container : containers) {
+            LOG.info("removing container {} of the finished pod {}", container.name(), Pods.describe(pod));
+            parts.runtime().removeContainer(container.id()).toCompletableFuture().join();
+        }
+        Path logs = parts.settings().paths().podLogs(pod);
+        if (Files.isDirectory(logs)) {
+            folders.removeLogs(logs);
+        }
+        return !containers.isEmpty();
+    }
+}
