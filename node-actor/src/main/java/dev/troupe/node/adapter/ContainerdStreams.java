@@ -8,6 +8,7 @@ import dev.troupe.node.port.Streams;
 import dev.troupe.protocol.node.StreamCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * with {@code sh -c 'cat > file'}. It reads both from named pipes, so the node holds these open for writing.
  */
 final class ContainerdStreams implements AutoCloseable {
-    private static final Duration POLL = Duration.ofMillis(1);
+    /** containerd reads the pipes of an exec as soon as it has created them. The time is for a busy machine. */
+    private static final Duration READER_TIMEOUT = Duration.ofSeconds(5);
 
     /** The shim may still move output into a pipe that containerd has just given up. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
@@ -32,7 +34,7 @@ final class ContainerdStreams implements AutoCloseable {
     private final boolean isContainerd;
     private final Supplier<CompletionStage<StatusResponse>> details;
     private final ContainerdExits exits;
-    private final ExecWatch execs = new ExecWatch(this::holdExec);
+    private final ExecWatch execs;
     private final Map<String, HeldContainer> containers = new HashMap<>();
     private volatile @Nullable String stateFolder;
 
@@ -41,6 +43,10 @@ final class ContainerdStreams implements AutoCloseable {
         this.isContainerd = dialect.containerd();
         this.details = details;
         this.exits = new ContainerdExits(channel);
+        this.execs = new ExecWatch(new ExecHold(exits::await, READER_TIMEOUT), FileSystems.getDefault()::newWatchService);
+        if (isContainerd) {
+            execs.start();
+        }
     }
 
     /** A terminal's output does not end while its input is open. */
@@ -59,45 +65,6 @@ final class ContainerdStreams implements AutoCloseable {
             return execs.expect(containerId, processes);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot watch " + processes + " to keep the command's input open", e);
-        }
-    }
-
-    private void holdExec(String containerId, Path folder, Runnable onFinished) {
-        try {
-            Optional<ProcessFifos> process = poll(folder, () -> ProcessFifos.in(folder));
-            if (process.isEmpty() || !process.get().hasInput()) {
-                return;
-            }
-            Optional<OutputEnds> hold = poll(folder, process.get()::holdOutput);
-            if (hold.isPresent()) {
-                try (OutputEnds _ = hold.get()) {
-                    exits.await(containerId, process.get());
-                    onFinished.run();
-                }
-            }
-            discardUnreadInput(process.get());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Repeats the attempt until it has a result, or the folder is gone. */
-    private static <T> Optional<T> poll(Path folder, Supplier<Optional<T>> attempt) throws InterruptedException {
-        Optional<T> result = attempt.get();
-        for (Duration pause = POLL; result.isEmpty() && Files.exists(folder); pause = ContainerdExits.longer(pause)) {
-            Thread.sleep(pause);
-            result = attempt.get();
-        }
-        return result;
-    }
-
-    /** containerd reports no result while it waits to write input, which nobody reads after the process has ended. */
-    private static void discardUnreadInput(ProcessFifos process) throws InterruptedException {
-        for (Duration pause = POLL; process.exist(); pause = ContainerdExits.longer(pause)) {
-            if (process.hasOutputEnded()) {
-                process.discardInput();
-            }
-            Thread.sleep(pause);
         }
     }
 

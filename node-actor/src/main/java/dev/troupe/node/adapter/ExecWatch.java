@@ -1,10 +1,10 @@
 package dev.troupe.node.adapter;
 
+import dev.troupe.api.Failures;
 import dev.troupe.protocol.node.StreamCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.ClosedWatchServiceException;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
@@ -15,9 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Notices the folder that containerd creates for the pipes of an exec, in the containers for which an exec with input was requested. */
 final class ExecWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ExecWatch.class);
+
     /** containerd waits a minute for the connection of an exec, and half a minute for its streams. The rest is for a busy machine. */
     private static final Duration WATCH_PERIOD = Duration.ofMinutes(5);
 
@@ -27,14 +31,30 @@ final class ExecWatch implements AutoCloseable {
         void appeared(String containerId, Path folder, Runnable onFinished);
     }
 
+    /** Takes an inotify instance. */
+    interface Inotify {
+        WatchService open() throws IOException;
+    }
+
     private record Watched(String containerId, Path processes, HeldExecs execs, long lastRequestNanos) {}
 
     private final Listener listener;
+    private final Inotify inotify;
     private final Map<WatchKey, Watched> containers = new HashMap<>();
     private @Nullable WatchService service;
 
-    ExecWatch(Listener listener) {
+    ExecWatch(Listener listener, Inotify inotify) {
         this.listener = listener;
+        this.inotify = inotify;
+    }
+
+    /** Takes the inotify instance now, because followed logs and pods may use up all others. After a failure, each exec tries again. */
+    synchronized void start() {
+        try {
+            var _ = started();
+        } catch (IOException e) {
+            LOG.warn("cannot watch for commands with input, so raise fs.inotify.max_user_instances: {}", Failures.text(e));
+        }
     }
 
     /** @param processes has a folder for each process of the container */
@@ -48,7 +68,7 @@ final class ExecWatch implements AutoCloseable {
 
     private WatchService started() throws IOException {
         if (service == null) {
-            WatchService created = FileSystems.getDefault().newWatchService();
+            WatchService created = inotify.open();
             Thread.ofPlatform().daemon().name("exec-watch").start(() -> run(created));
             service = created;
         }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 final class HeldExecs {
     private static final String LOSS =
             "the command has exited with 0, but the container runtime may have dropped some of its input."
-                    + " The node was too busy to keep the input open";
+                    + " The node was too busy to keep the input open, or lost its connection to the runtime";
 
     private final NavigableSet<Long> finished = new TreeSet<>();
     private long nextNumber;
