@@ -1,5 +1,6 @@
 package dev.troupe.storage;
 
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileTrees;
 import dev.troupe.protocol.volume.SizeLimit;
@@ -30,6 +31,9 @@ final class LocalVolumeStore {
     static final String DELETE = "Delete";
 
     private static final int EVERYBODY = 0777;
+
+    /** The share of the disk that a reservation leaves free beyond the reserve, so that the next writes cost nobody their snapshots. */
+    private static final int RESERVATION_MARGIN_PERCENT = 10;
 
     private final VolumeUsers users;
     private final Path state;
@@ -265,7 +269,7 @@ final class LocalVolumeStore {
         if (!Files.isRegularFile(image)) {
             return Optional.empty();
         }
-        if (!files.enforceWholeWrites(image) && !reserve(image)) {
+        if (!files.enforceWholeWrites(image) && !reserve(name, image)) {
             return Optional.of(lossWarning(image));
         }
         Path poolFile = pool.fileAround(image).orElse(null);
@@ -275,10 +279,22 @@ final class LocalVolumeStore {
         return Optional.empty();
     }
 
-    /** A reservation never takes from the disk's reserve. */
-    private boolean reserve(Path image) throws IOException {
+    /** A file system discards unless its space is reserved, because discarding would give that space back. */
+    private boolean reserve(String name, Path image) throws IOException {
+        boolean isReserved = hasRoomToReserve(image) && files.reserve(image);
+        Path folder = folders.resolve(name);
+        if (!mounts.below(folder).contains(folder)) {
+            return isReserved;
+        }
+        files.setDiscard(folder, !isReserved);
+        // The file system may have discarded blocks since the reservation.
+        return isReserved && files.reserve(image);
+    }
+
+    private boolean hasRoomToReserve(Path image) throws IOException {
         long missing = Files.size(image) - files.usedBytes(image);
-        return (missing <= 0 || pool.hasRoom(missing)) && files.reserve(image);
+        long margin = DiskBudget.diskBytes(imageFolder) / 100 * RESERVATION_MARGIN_PERCENT;
+        return missing <= 0 || pool.hasRoom(missing + margin);
     }
 
     private static String lossWarning(Path file) {

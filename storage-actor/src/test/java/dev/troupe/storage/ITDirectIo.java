@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.troupe.host.file.DiskBudget;
+import dev.troupe.host.file.ReclaimOrder.Expendable;
+import dev.troupe.host.file.ReclaimOrder.Need;
+import dev.troupe.host.file.ReclaimOrder.Outcome;
+import dev.troupe.host.file.Reclaimer;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -22,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,6 +192,56 @@ class ITDirectIo {
         assertThat(deviceOf(volumeFile())).isEqualTo(new Device(first, isDirect));
         assertThat(images.usedBytes(volumeFile()) >= Files.size(volumeFile())).isEqualTo(!isDirect);
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aVolumeIsReservedOnlyWithAMarginAndDiscardsUnlessItIsReserved() throws IOException {
+        start("ext4", 512, VolumeForm.FILE_SYSTEM, false);
+        stopMachine();
+        replaceDisk(4096);
+        nodes.restartLacking("n1", -100L << 20); // the volume of 64 MiB would fit
+
+        Path volume = nodes.mount("n1", "a");
+        assertThat(images.usedBytes(volumeFile())).isLessThan(Files.size(volumeFile()));
+        assertThat(mountOptions()).contains("discard");
+        assertThat(warnings()).hasSize(1);
+
+        nodes.restart("n1", 0);
+        assertThat(warnings()).as("no further warning").hasSize(1);
+        assertThat(images.usedBytes(volumeFile())).isGreaterThanOrEqualTo(Files.size(volumeFile()));
+        assertThat(mountOptions()).contains("nodiscard", "rw");
+        assertThat(Files.writeString(volume.resolve("rows"), "kept")).hasContent("kept");
+    }
+
+    private List<String> mountOptions() throws IOException {
+        Path device = images.device(volumeFile()).orElseThrow().getFileName();
+        return Files.readAllLines(Path.of("/proc/fs/ext4").resolve(device).resolve("options"));
+    }
+
+    @Test
+    void irreplaceableDataGoesIfThatLiftsAFullDiskOffItsFloor() throws IOException {
+        DiskBudget budget = DiskBudget.ofPercent(disk("n1", "ext4", 512), 17);
+        AtomicLong keptBytes = new AtomicLong(1L << 20);
+        List<Long> demands = new ArrayList<>();
+        budget.setReclaimer(Expendable.KEPT_LOGS, new Reclaimer() {
+            @Override
+            public Outcome reclaim(Lack lack) throws IOException {
+                demands.add(lack.bytesOn(folder.resolve("n1")));
+                return Outcome.DONE;
+            }
+
+            @Override
+            public long expendableBytes(Path disk) {
+                return keptBytes.get();
+            }
+        });
+        fillDisk(0);
+        budget.deleteIrreplaceable(Need.RESERVE);
+        assertThat(demands).isEmpty();
+
+        keptBytes.set(50L << 20);
+        budget.deleteIrreplaceable(Need.RESERVE);
+        assertThat(demands).containsExactly(DiskBudget.diskBytes(folder.resolve("n1")) / 100 * 3);
     }
 
     @Test

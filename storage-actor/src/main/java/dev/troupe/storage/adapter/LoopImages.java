@@ -105,10 +105,8 @@ public final class LoopImages implements VolumeImages {
     static void mountFile(Path image, String type, String options, Path target) throws IOException {
         try (LoopDevice device = LoopDevices.attach(image, SectorSize.of(image, type))) {
             try {
-                boolean needsReservation = !WholeWrites.enforce(image, device) && type.equals("ext4");
-                // Discarding would give the reserved space back.
-                String all = needsReservation && WholeWrites.canReserve(image) ? options + ",nodiscard" : options;
-                runToEnd("mount", "-w", "-t", type, "-o", all, device.path().toString(), target.toString());
+                var _ = WholeWrites.enforce(image, device);
+                runToEnd("mount", "-w", "-t", type, "-o", options, device.path().toString(), target.toString());
             } finally {
                 device.detach();
             }
@@ -146,6 +144,14 @@ public final class LoopImages implements VolumeImages {
     @Override
     public boolean reserve(Path image) throws IOException {
         return WholeWrites.reserve(image);
+    }
+
+    @Override
+    public void setDiscard(Path folder, boolean discards) throws IOException {
+        String options = Subprocess.output("findmnt", "-n", "-o", "FS-OPTIONS", "--mountpoint", folder.toString());
+        if (List.of(options.split("[,\\s]")).contains("discard") != discards) {
+            runToEnd("mount", "-o", discards ? "remount,discard" : "remount,nodiscard", folder.toString());
+        }
     }
 
     @Override

@@ -49,6 +49,9 @@ public interface VolumeImages {
     /** Allocates all space of a file, so that no write to it needs room. Returns false if its file system cannot guarantee that. */
     boolean reserve(Path image) throws IOException;
 
+    /** Sets whether the ext4 file system that is mounted at this folder gives the space of deleted files back to the disk. */
+    void setDiscard(Path folder, boolean discards) throws IOException;
+
     /** The block device that shows the file's content, if there is one. */
     Optional<Path> device(Path image) throws IOException;
 
