@@ -8,22 +8,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.SystemPriorities;
 import dev.troupe.host.file.ReclaimOrder.Expendable;
-import dev.troupe.host.file.ReclaimOrder.Need;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
 import dev.troupe.host.file.Reclaimer;
 import dev.troupe.node.adapter.simulated.Behaviour;
-import dev.troupe.node.log.LogHandover;
 import dev.troupe.node.plan.config.Labels;
-import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.pod.PulledImages;
 import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.testkit.PodBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,7 +33,7 @@ class HousekeepingTest {
     private static final long FILLER_BYTES = 1L << 50;
 
     /** Each image takes a tenth of the disk. */
-    private static final Behaviour SMALL_DISK = new Behaviour() {
+    static final Behaviour SMALL_DISK = new Behaviour() {
         @Override
         public boolean isPresent(String image) {
             return false;
@@ -250,76 +244,6 @@ class HousekeepingTest {
 
         harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> !hadEvicted.isEmpty());
         assertThat(hadEvicted).startsWith(false);
-    }
-
-    @Test
-    void theContainersOfAFinishedPodGoBeforeAnyEvictionAndItsLogIsKept() throws Exception {
-        PodBuilder job = harness.pod("job");
-        job.spec().put("restartPolicy", "Never");
-        AgentHarness.mainContainer(job).put("image", "i9:1");
-        harness.cluster.create(job);
-        harness.passTimeUntil(
-                Duration.ofMinutes(1),
-                () -> harness.status("job").path("phase").asText().equals("Succeeded"));
-        harness.clock.advance(Duration.ofMinutes(1));
-        harness.settle();
-        assertThat(harness.containers()).as("the disk has room").hasSize(1);
-        JsonNode ended = harness.container("job").path("state");
-        PodPaths paths = harness.settings.paths();
-        Path logs = paths.podLogs(harness.cluster.existing(AgentHarness.key("job")).as(Pod.class));
-        String line = "2026-01-01T00:00:00Z stdout F done\n";
-        Files.writeString(logs.resolve("main/0.log"), line);
-        Path kept = Files.createDirectories(LogHandover.waiting(paths.logs()));
-
-        for (int i = 1; i <= 8; i++) {
-            create("web-" + i, "i" + i + ":1");
-            harness.awaitPhase("web-" + i, "Running");
-        }
-        harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> images().size() < 9);
-        harness.clock.advance(Duration.ofMinutes(1));
-        harness.settle();
-
-        assertThat(told("Evicted")).isFalse();
-        assertThat(harness.containers()).hasSize(8);
-        assertThat(harness.container("job").path("state")).isEqualTo(ended);
-        assertThat(logs).doesNotExist();
-        assertThat(kept.toFile().listFiles())
-                .singleElement()
-                .satisfies(file -> assertThat(file).hasContent(line));
-    }
-
-    @Test
-    void eachDeletionIsConfirmedAndEvictionsDoNotWaitForOneThatFreesNothing() throws Exception {
-        List<Instant> deletions = new CopyOnWriteArrayList<>();
-        whenSnapshotsGo(() -> deletions.add(harness.clock.instant()));
-        fillWithPods("modest");
-        harness.reserveBytes.set(FULL);
-
-        harness.passTimeUntil(Duration.ofMinutes(5), POLL_INTERVAL, () -> deletions.size() >= 2 && told("Evicted"));
-        assertThat(Duration.between(deletions.get(0), deletions.get(1))).isGreaterThan(Duration.ofSeconds(20));
-    }
-
-    @Test
-    void theConfirmationBeginsAgainAfterReclaimableDataWasPending() {
-        harness.stopAgent();
-        harness.settle();
-        harness.disk.setReclaimer(Expendable.PULLED_IMAGES, _ -> Outcome.DONE);
-        AtomicInteger deletions = new AtomicInteger();
-        whenSnapshotsGo(deletions::incrementAndGet);
-        harness.reserveBytes.set(FULL);
-        DiskReclaim reclaim = new DiskReclaim(harness.parts(harness.settings));
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.UNDECIDED);
-
-        harness.disk.setReclaimer(Expendable.CACHES, _ -> Outcome.PENDING);
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.NOT_FREED);
-        harness.clock.advance(Duration.ofSeconds(20));
-        harness.disk.setReclaimer(Expendable.CACHES, _ -> Outcome.DONE);
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.UNDECIDED);
-        assertThat(deletions).hasValue(0);
-
-        harness.clock.advance(Duration.ofSeconds(20));
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.NOT_FREED);
-        assertThat(deletions).hasValue(1);
     }
 
     @Test
