@@ -85,8 +85,12 @@ final class DiskReclaimTest {
         harness.passTimeUntil(
                 Duration.ofMinutes(1),
                 () -> harness.status("job").path("phase").asText().equals("Succeeded"));
-        harness.clock.advance(Duration.ofMinutes(3)); // Younger images stay.
-        harness.settle();
+        // Young images stay, and their age counts from the check that first sees them.
+        Instant old = harness.clock.instant().plus(Duration.ofMinutes(3));
+        harness.passTimeUntil(
+                Duration.ofMinutes(4),
+                POLL_INTERVAL,
+                () -> harness.clock.instant().isAfter(old));
         assertThat(harness.containers()).as("the disk has room").hasSize(1);
         JsonNode ended = harness.container("job").path("state");
         PodPaths paths = harness.settings.paths();
