@@ -79,7 +79,10 @@ final class FinishedPods {
         }
         for (ContainerSummary container : containers) {
             LOG.info("removing container {} of the finished pod {}", container.name(), Pods.describe(pod));
-            parts.runtime().removeContainer(container.id()).toCompletableFuture().join();
+            parts.runtime()
+                    .removeContainer(container.id())
+                    .toCompletableFuture()
+                    .join();
         }
         Path logs = parts.settings().paths().podLogs(pod);
         if (Files.isDirectory(logs)) {

@@ -94,7 +94,8 @@ final class DiskReclaimTest {
         assertThat(harness.containers()).as("the disk has room").hasSize(1);
         JsonNode ended = harness.container("job").path("state");
         PodPaths paths = harness.settings.paths();
-        Path logs = paths.podLogs(harness.cluster.existing(AgentHarness.key("job")).as(Pod.class));
+        Path logs =
+                paths.podLogs(harness.cluster.existing(AgentHarness.key("job")).as(Pod.class));
         String line = "2026-01-01T00:00:00Z stdout F done\n";
         Files.writeString(logs.resolve("main/0.log"), line);
         Path kept = Files.createDirectories(LogHandover.waiting(paths.logs()));

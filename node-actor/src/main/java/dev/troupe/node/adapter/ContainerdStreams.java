@@ -43,7 +43,8 @@ final class ContainerdStreams implements AutoCloseable {
         this.isContainerd = dialect.containerd();
         this.details = details;
         this.exits = new ContainerdExits(channel);
-        this.execs = new ExecWatch(new ExecHold(exits::await, READER_TIMEOUT), FileSystems.getDefault()::newWatchService);
+        this.execs =
+                new ExecWatch(new ExecHold(exits::await, READER_TIMEOUT), FileSystems.getDefault()::newWatchService);
         if (isContainerd) {
             execs.start();
         }

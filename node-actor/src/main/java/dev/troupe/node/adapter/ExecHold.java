@@ -59,7 +59,9 @@ final class ExecHold implements ExecWatch.Listener {
     private static <T> Optional<T> poll(Supplier<Optional<T>> attempt, BooleanSupplier canSucceed)
             throws InterruptedException {
         Optional<T> result = attempt.get();
-        for (Duration pause = POLL; result.isEmpty() && canSucceed.getAsBoolean(); pause = ContainerdExits.longer(pause)) {
+        for (Duration pause = POLL;
+                result.isEmpty() && canSucceed.getAsBoolean();
+                pause = ContainerdExits.longer(pause)) {
             Thread.sleep(pause);
             result = attempt.get();
         }

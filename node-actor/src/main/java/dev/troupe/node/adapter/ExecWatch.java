@@ -53,7 +53,9 @@ final class ExecWatch implements AutoCloseable {
         try {
             var _ = started();
         } catch (IOException e) {
-            LOG.warn("cannot watch for commands with input, so raise fs.inotify.max_user_instances: {}", Failures.text(e));
+            LOG.warn(
+                    "cannot watch for commands with input, so raise fs.inotify.max_user_instances: {}",
+                    Failures.text(e));
         }
     }
 
