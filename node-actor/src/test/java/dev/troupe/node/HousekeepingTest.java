@@ -33,7 +33,7 @@ class HousekeepingTest {
     private static final long FILLER_BYTES = 1L << 50;
 
     /** Each image takes a tenth of the disk. */
-    private static final Behaviour SMALL_DISK = new Behaviour() {
+    static final Behaviour SMALL_DISK = new Behaviour() {
         @Override
         public boolean isPresent(String image) {
             return false;
@@ -47,6 +47,12 @@ class HousekeepingTest {
         @Override
         public long diskBytes() {
             return 1000;
+        }
+
+        @Override
+        public Fate fate(ContainerConfig container) {
+            boolean isJob = "job".equals(container.labels().get(Labels.POD_NAME));
+            return isJob ? new Fate.Exits(Duration.ofSeconds(1), 0) : new Fate.RunsUntilStopped();
         }
 
         @Override
