@@ -3,6 +3,7 @@ package dev.troupe.cli.fork;
 import dev.troupe.api.Failures;
 import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.apicommands.access.Credentials;
+import dev.troupe.apicommands.history.KeptObjects;
 import dev.troupe.apicommands.history.SecretKeysFile;
 import dev.troupe.cli.local.ClusterState;
 import dev.troupe.cli.local.LocalCluster;
@@ -55,8 +56,9 @@ public record Fork(ForkSource source, Path backup, @Nullable PointInTime moment)
 
     /** A webhook that does not answer in the copy can refuse this, and the user must be able to go on without that webhook. */
     private static void removeCredentials(ClusterDirectory directory, Consumer<String> say) {
-        try (RestClient api = client(directory)) {
-            OriginalCredentials.remove(api);
+        try (RestClient api = client(directory);
+                KeptObjects kept = new KeptObjects(Credentials.read(directory.kubeconfig()))) {
+            OriginalCredentials.remove(api, kept);
         } catch (IOException | IllegalStateException e) {
             say.accept("warning: the copy may still have tokens and keys of the original: " + Failures.text(e));
         }

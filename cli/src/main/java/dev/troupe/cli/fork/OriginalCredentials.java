@@ -6,11 +6,14 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.apicommands.history.KeptObjects;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
+import dev.troupe.protocol.history.KeptItem;
 import dev.troupe.protocol.object.TroupeState;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -25,7 +28,8 @@ final class OriginalCredentials {
     private OriginalCredentials() {}
 
     /** Deletes them, because a change would leave their content in the history. */
-    static void remove(RestClient copy) throws IOException {
+    static void remove(RestClient copy, KeptObjects kept) throws IOException {
+        Set<String> deleted = new HashSet<>();
         JsonNode secrets = copy.get("/api/v1/secrets").send().orThrow("secrets").body();
         for (JsonNode secret : secrets.path("items")) {
             if (!isCredential(secret)) {
@@ -38,6 +42,7 @@ final class OriginalCredentials {
             if (!answer.missing()) {
                 answer.orThrow(path);
             }
+            deleted.add(metadata.uid());
             if (Json.text(secret, "type").equals(ACCOUNT_TOKEN)) {
                 copy.post(collection)
                         .body(RestRequest.JSON, withoutToken(secret))
@@ -45,14 +50,28 @@ final class OriginalCredentials {
                         .orThrow(path);
             }
         }
+        erase(kept, deleted);
+    }
+
+    /** The copy keeps deleted Secrets as long as the original does. Its other kept Secrets stay. */
+    private static void erase(KeptObjects kept, Set<String> deletedUids) throws IOException {
+        for (KeptObjects.Line line : kept.list("").lines()) {
+            if (line.item() instanceof KeptItem.Secret secret
+                    && (deletedUids.contains(secret.uid()) || hasNameOfCredential(secret.namespace(), secret.name()))) {
+                kept.erase(secret);
+            }
+        }
     }
 
     static boolean isCredential(JsonNode secret) {
         ObjectMetaView metadata = ObjectMetaView.of(secret);
-        ResourceKey key = new ResourceKey(Resources.SECRETS, metadata.namespace(), metadata.name());
         return Json.text(secret, "type").equals(ACCOUNT_TOKEN)
-                || TroupeState.isJoinToken(key)
-                || (TroupeState.contains(key) && KEYS.contains(key.name()));
+                || hasNameOfCredential(metadata.namespace(), metadata.name());
+    }
+
+    private static boolean hasNameOfCredential(String namespace, String name) {
+        ResourceKey key = new ResourceKey(Resources.SECRETS, namespace, name);
+        return TroupeState.isJoinToken(key) || (TroupeState.contains(key) && KEYS.contains(key.name()));
     }
 
     /** Pods may mount it, so the copy fills in a token of its own. */
