@@ -67,6 +67,9 @@ final class GuardUndo {
 
     private final Set<String> remarks = new TreeSet<>();
 
+    /** See {@link UndoDecision#exempt}. */
+    private final List<String> exempt = new ArrayList<>();
+
     GuardUndo(
             Controller.Context context,
             GuardPorts ports,
@@ -115,6 +118,9 @@ final class GuardUndo {
                 new GuardReversal(history, workload.key(), guard.good(), watched.change(), decision.revision());
         GuardReversal.Writes plan = ImagePins.apply(
                 reversal.plan(replaced -> isWithheld(replaced, history)), history, workload.key(), guard);
+        if (!plan.overtaken()) {
+            exempt.addAll(reversal.exemptChanges(Instant.ofEpochMilli(watched.since())));
+        }
         for (Write write : plan.writes()) {
             require("get", write.key());
             require(write.creates() ? "create" : "patch", write.key());
@@ -141,7 +147,7 @@ final class GuardUndo {
     private Undoing remarked() {
         remarks.removeIf(decision.evidence()::contains);
         return guard.with(
-                new UndoDecision(decision.revision(), decision.evidence() + String.join("", remarks), decision.pods()),
+                new UndoDecision(decision.revision(), decision.evidence() + String.join("", remarks), decision.pods(), List.copyOf(exempt)),
                 guard.pins());
     }
 

@@ -22,9 +22,33 @@ class GuardedSecretsTest extends GuardedWeb {
         setImage("errors:2");
         pass(90);
 
-        assertThat(reason()).isEqualTo("Undone");
+        assertThat(reason()).isEqualTo("UndoFailed");
+        assertThat(message()).contains("was reverted only in part", "Secret app has changed with it");
         assertThat(image()).isEqualTo("server:1");
         assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
+    }
+
+    @Test
+    void aFailedRestartForAnExemptSecretIsNotReportedAsUndone() {
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        deploy(GUARD + ',' + RESTART, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"bad-2\"}}");
+        pass(240);
+
+        assertThat(reason()).isEqualTo("UndoFailed");
+        assertThat(message()).contains("Secret app has changed with it and keeps its new value");
+    }
+
+    @Test
+    void anEarlierRotationIsNoPartOfTheChange() {
+        patch(SECRET, "{\"metadata\":{\"annotations\":null}}");
+        deploy(GUARD, "server:1");
+        patch(SECRET, "{\"stringData\":{\"P\":\"2\"}}");
+        pass(150);
+        setImage("errors:2");
+        pass(90);
+
+        assertThat(reason()).isEqualTo("Undone");
     }
 
     @Test

@@ -62,6 +62,21 @@ public record GuardNotes(
             return new Setup(template, declared, edited);
         }
 
+        /** This setup with the ConfigMaps and Secrets that have opted in or out between two others of one template. */
+        Setup withExemptions(Setup before, Setup after) {
+            if (!before.template.equals(after.template)) {
+                return this;
+            }
+            Map<String, String> guarded = new TreeMap<>(configs);
+            guarded.keySet().removeIf(name -> before.configs.containsKey(name) && !after.configs.containsKey(name));
+            after.configs.forEach((name, digest) -> {
+                if (!before.configs.containsKey(name)) {
+                    guarded.putIfAbsent(name, digest);
+                }
+            });
+            return new Setup(template, declared, guarded);
+        }
+
         /** Whether a ConfigMap or Secret has only opted in or out, which changes nothing for the pods. */
         boolean differsOnlyInExemptions(Setup other) {
             boolean sameContent = configs.entrySet().stream()
@@ -118,8 +133,13 @@ public record GuardNotes(
      *
      * @param revision the revision of the state that was judged
      * @param pods the uids of failing pods by name
+     * @param exempt the ConfigMaps and Secrets that have changed with the change and are not put back
      */
-    public record UndoDecision(long revision, String evidence, Map<String, String> pods) {}
+    public record UndoDecision(
+            long revision,
+            String evidence,
+            Map<String, String> pods,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> exempt) {}
 
     /**
      * What the condition {@code Guarded} shows.

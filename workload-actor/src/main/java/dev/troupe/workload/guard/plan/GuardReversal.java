@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.engine.MergeDiff;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -15,6 +16,8 @@ import dev.troupe.undoplanner.plan.Step;
 import dev.troupe.undoplanner.plan.Timeline;
 import dev.troupe.undoplanner.plan.UndoPlanner;
 import dev.troupe.workload.guard.plan.GuardNotes.Setup;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,9 @@ import java.util.function.Predicate;
 
 /** Chooses the versions from which {@link UndoPlanner} takes a change back. It can be repeated after any write. */
 public final class GuardReversal {
+    /** An exempt object that is edited within this time before a change belongs to it. */
+    private static final Duration SHORTLY_BEFORE = Duration.ofMinutes(2);
+
     private final GuardHistory history;
     private final ResourceKey workload;
     private final Setup good;
@@ -88,6 +94,54 @@ public final class GuardReversal {
             writes.add(templateWrite());
         }
         return new Writes(writes, false);
+    }
+
+    /**
+     * The names of the exempt ConfigMaps and Secrets that have changed with the change. The old pods may run only because they
+     * started with the earlier values.
+     *
+     * @param since when the watch of the change began
+     */
+    public List<String> exemptChanges(Instant since) {
+        GuardedWorkload former = withTemplate(good);
+        String cause = restartedFor(withTemplate(change));
+        String newCause = cause.equals(restartedFor(former)) ? "" : cause;
+        return former.references().stream()
+                .filter(key -> hasExemptChange(key, since, newCause))
+                .map(ConfigContent::name)
+                .toList();
+    }
+
+    private boolean hasExemptChange(ResourceKey key, Instant since, String restartCause) {
+        Predicate<JournalEntry> isPartOfChange = row -> row.event().at().isAfter(since.minus(SHORTLY_BEFORE))
+                || restartCause.equals(ConfigContent.name(key) + '@' + row.revision());
+        List<JournalEntry> versions =
+                history.back(key).filter(JournalEntry::exists).toList();
+        // If the object was created only shortly before, its first version is the earlier one.
+        Optional<JournalEntry> earlier = versions.stream()
+                .filter(isPartOfChange.negate())
+                .findFirst()
+                .or(() -> versions.reversed().stream().findFirst());
+        Optional<JournalEntry> changed = versions.stream()
+                .filter(row -> !row.event().at().isAfter(since.plus(GuardSteps.TOGETHER)))
+                .findFirst();
+        if (earlier.isEmpty() || changed.isEmpty()) {
+            return false;
+        }
+        JournalEntry present = versions.getFirst();
+        String earlierDigest = digest(earlier.get());
+        boolean isExempt = GuardSetting.isOff(present.object())
+                || (GuardSetting.isOff(earlier.get().object())
+                        && digest(present).equals(good.configs().get(ConfigContent.name(key))));
+        return isExempt && !earlierDigest.equals(digest(changed.get())) && !earlierDigest.equals(digest(present));
+    }
+
+    private GuardedWorkload withTemplate(Setup setup) {
+        return new GuardedWorkload(version(workload, GuardReversal::template, setup.template(), "the template"));
+    }
+
+    private static String restartedFor(GuardedWorkload version) {
+        return ObjectMetaView.of(version.template()).annotation(GuardedWorkload.RESTARTED_FOR);
     }
 
     /** The good digests of the ConfigMaps and Secrets that existed before the change, and that it has changed or no longer uses. */

@@ -69,10 +69,8 @@ public final class GuardSteps {
      *
      * @param unhealthy whether the pods of a template, by its hash, are in trouble
      */
-    public static Guarding notice(Guarding guard, Setup present, Predicate<String> unhealthy, Instant now) {
-        if (guard instanceof Idle idle && present.differsOnlyInExemptions(idle.good())) {
-            return new Idle(present, idle.report(), idle.hold(), idle.undone());
-        }
+    public static Guarding notice(Guarding before, Setup present, Predicate<String> unhealthy, Instant now) {
+        Guarding guard = withExemptions(before, present, now);
         if (!(guard instanceof Watching watching)) {
             return present.equals(guard.good()) ? guard : begin(guard, guard.good(), present, unhealthy, now);
         }
@@ -80,7 +78,7 @@ public final class GuardSteps {
         if (present.equals(watched.seen())) {
             return guard;
         }
-        if (present.equals(guard.good())) {
+        if (present.equals(guard.good()) || present.differsOnlyInExemptions(guard.good())) {
             return new Idle(
                     present, report(GuardPhase.ARMED, "The last change was taken back.", now), null, guard.undone());
         }
@@ -101,6 +99,26 @@ public final class GuardSteps {
                 guard,
                 guard.good(),
                 new Watched(present, present, since, 0, watched.wasUnhealthy(), false, watched.oldErrorPercent()));
+    }
+
+    /** Opting in or out is no change for the pods. The notes of 0.4.0 also have the Secrets that have not opted in. */
+    private static Guarding withExemptions(Guarding guard, Setup present, Instant now) {
+        Setup last = guard instanceof Watching watching ? watching.watched().seen() : guard.good();
+        Setup good = guard.good().withExemptions(last, present);
+        return switch (guard) {
+            case Idle idle -> new Idle(good, idle.report(), idle.hold(), idle.undone());
+            case Recovering old -> new Recovering(good, old.undo(), old.report(), old.hold(), old.undone());
+            case Undoing _ -> guard; // The undo leaves out what is exempt when it writes.
+            case Watching(Setup formerGood, Watched watched, Report report, var undone) -> {
+                Setup change = watched.change().withExemptions(last, present);
+                Setup seen = last.withExemptions(last, present);
+                if (change.equals(good) && !seen.equals(last)) {
+                    String message = "The " + text(formerGood, watched) + " stays, because it is exempt.";
+                    yield new Idle(good, report(GuardPhase.ARMED, message, now), null, undone);
+                }
+                yield new Watching(good, watched.with(change, seen, watched.edited()), report, undone);
+            }
+        };
     }
 
     /** Accepts later edits that are a window old, so that a long watch does not make them a part of the next change. */
@@ -171,7 +189,7 @@ public final class GuardSteps {
                             watched.seen(), report(GuardPhase.REAPPLIED, message, now), hold.get(), guard.undone());
                 }
                 String excused = change + " stays: " + evidence + ", but the old pods were in trouble too.";
-                UndoDecision decision = new UndoDecision(revision, evidence, pods);
+                UndoDecision decision = new UndoDecision(revision, evidence, pods, List.of());
                 yield watched.wasUnhealthy()
                         ? accept(guard, GuardPhase.INCONCLUSIVE, excused, now)
                         : new Undoing(guard.good(), watched, decision, pins, guard.report(), guard.undone());
@@ -212,11 +230,16 @@ public final class GuardSteps {
         if (!pins.equals(undo.pins())) {
             UndoDecision first = undo.decision();
             return undo.with(
-                    new UndoDecision(first.revision(), first.evidence(), GuardPod.uids(scene.unready())), pins);
+                    new UndoDecision(first.revision(), first.evidence(), GuardPod.uids(scene.unready()), first.exempt()), pins);
         }
         Report report = guard.report();
         if (scene.hasRecovered(undo, STABLE, window, now)) {
-            report = new Report(GuardPhase.UNDONE, text(undo, "was undone") + ImagePins.text(pins), report.at());
+            boolean isComplete = undo.decision().exempt().isEmpty();
+            String message = text(undo, isComplete ? "was undone" : "was reverted only in part");
+            report = new Report(
+                    isComplete ? GuardPhase.UNDONE : GuardPhase.UNDO_FAILED,
+                    message + ImagePins.text(pins),
+                    report.at());
         } else if (scene.isStalled(Instant.ofEpochMilli(report.at()), window.plus(STABLE), now)) {
             String message = text(undo, "was reverted") + " But not all pods are ready with the old version.";
             report = new Report(GuardPhase.UNDO_FAILED, message + ImagePins.text(pins), report.at());
@@ -249,8 +272,12 @@ public final class GuardSteps {
     }
 
     private static String text(Undoing undo, String verdict) {
+        String exempt = undo.decision().exempt().stream()
+                .map(name -> ' ' + ConfigContent.text(name) + " has changed with it and keeps its new value, because it"
+                        + " is exempt from the guard.")
+                .collect(Collectors.joining());
         return "The " + text(undo.good(), undo.watched()) + ' ' + verdict + ", because "
-                + undo.decision().evidence() + '.';
+                + undo.decision().evidence() + '.' + exempt;
     }
 
     /** {@code change of the template and ConfigMap app at 2026-01-01T10:00:00Z}. */
