@@ -1,10 +1,12 @@
 package dev.troupe.apicommands;
 
+import dev.troupe.apicommands.command.ClusterOptions;
 import dev.troupe.apicommands.history.PastProgram;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -56,7 +58,12 @@ final class PastGuard implements CommandLine.IExecutionStrategy {
             return afterHelp;
         }
         List<CommandLine> commands = parsed.asCommandLineList();
-        if (environment.containsKey(PastProgram.REVISION) && !mayRun(commands)) {
+        if (!mayWrite(commands)) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        // A kubeconfig may be a pipe, so it is checked when the command reads it.
+        commands.forEach(command -> refuseThePast(command.getCommandSpec()));
+        if (environment.containsKey(PastProgram.REVISION) && !namesCluster(commands)) {
             CommandLine command = commands.getLast();
             String reason = command.getCommandSpec().qualifiedName()
                     + " can change the live cluster, so it does not run under troupe at or troupe open;"
@@ -66,13 +73,23 @@ final class PastGuard implements CommandLine.IExecutionStrategy {
         return new CommandLine.RunLast().execute(parsed);
     }
 
-    private static boolean mayRun(List<CommandLine> commands) {
+    private static boolean mayWrite(List<CommandLine> commands) {
         CommandLine last = commands.getLast();
         // The launcher runs the hidden commands for any other.
         boolean isInternal = last.getCommandSpec().usageMessage().hidden();
-        boolean namesCluster = commands.stream()
+        return commands.size() > 1 && !isInternal && !onlyReads(last);
+    }
+
+    private static boolean namesCluster(List<CommandLine> commands) {
+        return commands.stream()
                 .anyMatch(command -> NAMING_A_CLUSTER.stream().anyMatch(command.getParseResult()::hasMatchedOption));
-        return commands.size() == 1 || isInternal || namesCluster || onlyReads(last);
+    }
+
+    private static void refuseThePast(CommandSpec spec) {
+        if (spec.userObject() instanceof ClusterOptions options) {
+            options.refuseThePast();
+        }
+        spec.mixins().values().forEach(PastGuard::refuseThePast);
     }
 
     private static boolean onlyReads(CommandLine command) {

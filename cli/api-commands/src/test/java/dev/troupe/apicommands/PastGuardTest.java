@@ -2,9 +2,13 @@ package dev.troupe.apicommands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,5 +68,25 @@ class PastGuardTest {
                 .execute("at", "--dir=" + empty, "5", "--", "kubectl", "delete", "--raw", "/api/v1/namespaces/a");
 
         assertThat(errors.toString()).contains("--raw would write to the live cluster");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"undo --yes cm/a, true", "kept erase --all-secrets, true", "undo --dry-run cm/a, false"})
+    void aWritingCommandRefusesAKubeconfigOfThePast(String line, boolean isRefused, @TempDir Path folder)
+            throws IOException {
+        // The user has no credentials, so no command gets as far as a request.
+        Path kubeconfig = Files.writeString(folder.resolve("past"), """
+                current-context: c
+                contexts: [{name: c, context: {cluster: c, user: u}}]
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:1/troupe/at/7"}}]
+                users: [{name: u, user: {}}]
+                """);
+        List<String> words = new ArrayList<>(List.of(line.split(" ")));
+        words.add("--kubeconfig=" + kubeconfig);
+        CommandRunner.commandLine(ClientMain.addTo(new CommandTable()), words.getFirst())
+                .setErr(new PrintWriter(errors, true))
+                .execute(words.toArray(String[]::new));
+
+        assertThat(errors.toString()).contains(isRefused ? "is a kubeconfig of troupe at" : "has no certificate");
     }
 }

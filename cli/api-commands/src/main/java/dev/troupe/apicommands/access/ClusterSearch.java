@@ -26,9 +26,16 @@ import java.util.stream.Stream;
  * @param given the kubeconfig that an option selects
  * @param context the context that an option selects; empty for the current one
  * @param onThisMachine the kubeconfigs that the clusters on this machine would have, the preferred one first
+ * @param writes whether the command may write, and so must refuse a kubeconfig of the past
  */
 public record ClusterSearch(
-        Optional<Path> given, String context, List<Path> onThisMachine, Map<String, String> environment) {
+        Optional<Path> given, String context, List<Path> onThisMachine, Map<String, String> environment, boolean writes) {
+    /** Creates the search of a command that only reads. */
+    public ClusterSearch(
+            Optional<Path> given, String context, List<Path> onThisMachine, Map<String, String> environment) {
+        this(given, context, onThisMachine, environment, /* writes= */ false);
+    }
+
     /** The result. */
     public static final class Found {
         private final KubeconfigContext context;
@@ -66,7 +73,16 @@ public record ClusterSearch(
         if (files.isEmpty()) {
             throw new IOException(absence());
         }
-        return new Found(Credentials.context(files, context));
+        return new Found(read(files));
+    }
+
+    private KubeconfigContext read(List<Path> files) throws IOException {
+        KubeconfigContext selected = Credentials.context(files, context);
+        if (writes && Credentials.isOfThePast(selected)) {
+            throw new IllegalStateException("this command can change the live cluster, but " + selected.file()
+                    + " is a kubeconfig of troupe at; select the live cluster with --kubeconfig or --dir");
+        }
+        return selected;
     }
 
     /** Whether the selected cluster is the one of this kubeconfig: it is this file, or it has the same CA. */
@@ -78,7 +94,7 @@ public record ClusterSearch(
         if (files.isEmpty() || !Files.isReadable(kubeconfig)) {
             return false;
         }
-        KubeconfigContext selected = Credentials.context(files, context);
+        KubeconfigContext selected = read(files);
         return selected.hasAuthority()
                 && Credentials.authority(selected)
                         .equals(Credentials.authority(Credentials.context(List.of(kubeconfig), "")));

@@ -97,6 +97,15 @@ public record Credentials(
         }
     }
 
+    /** Whether {@code troupe at} has made this context. */
+    static boolean isOfThePast(KubeconfigContext context) throws IOException {
+        try {
+            return String.valueOf(context.server().getRawPath()).contains("/troupe/at/");
+        } catch (IllegalArgumentException e) {
+            throw unusable(context.file().toString(), e);
+        }
+    }
+
     static X509Certificate authority(KubeconfigContext context) throws IOException {
         try {
             return Pem.parseCertificate(context.authorityPem());
@@ -175,7 +184,7 @@ public record Credentials(
                 .filter(name -> !name.isEmpty() && IpAddress.read(name).isEmpty());
     }
 
-    /** The path in the server's URL. With a kubeconfig of {@code troupe at}, commands still ask the present. */
+    /** The path in the server's URL. With a kubeconfig of {@code troupe at}, commands that only read still ask the present. */
     public String pathPrefix() {
         return server.getRawPath().replaceFirst("(/troupe/at/[^/]*)?/*$", "");
     }

@@ -34,6 +34,13 @@ public final class ClusterOptions {
     /** What {@link #namespace} has read. A kubeconfig may be a pipe, which cannot be read again. */
     private ClusterSearch.@Nullable Found found;
 
+    private boolean writes;
+
+    /** Makes these options refuse a kubeconfig of {@code troupe at}, with which the command would write to the present. */
+    public void refuseThePast() {
+        writes = true;
+    }
+
     /** Finds the cluster, and reads the user's credentials. */
     public Credentials credentials() throws IOException {
         return (found == null ? search(new LayoutOptions().layout()).find() : found).credentials();
@@ -43,7 +50,7 @@ public final class ClusterOptions {
     Credentials credentialsOfMachines() throws IOException {
         List<Path> usual = List.of(
                 new LayoutOptions().layout().adminConf(), where.directory().kubeconfig());
-        return new ClusterSearch(given(), context, usual, System.getenv())
+        return new ClusterSearch(given(), context, usual, System.getenv(), writes)
                 .find()
                 .credentials();
     }
@@ -51,7 +58,7 @@ public final class ClusterOptions {
     /** @param machine the folders that this machine's node would have */
     ClusterSearch search(NodeDirectories machine) {
         List<Path> usual = List.of(where.directory().kubeconfig(), machine.adminConf());
-        return new ClusterSearch(given(), context, usual, System.getenv());
+        return new ClusterSearch(given(), context, usual, System.getenv(), writes);
     }
 
     private Optional<Path> given() {
@@ -118,6 +125,7 @@ public final class ClusterOptions {
         both.kubeconfig = kubeconfig == null ? parent.kubeconfig : kubeconfig;
         both.context = context.isEmpty() ? parent.context : context;
         both.where = where.isGiven() ? where : parent.where;
+        both.writes = writes || parent.writes;
         return both;
     }
 }
