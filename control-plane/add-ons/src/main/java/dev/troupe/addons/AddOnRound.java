@@ -111,7 +111,7 @@ final class AddOnRound {
             boolean sawItLeave = witness.sawObject(file, item.id()) && (reading != null || witness.sawRemoval(file));
             if (sawItLeave || readings.values().stream().anyMatch(other -> other.has(item.id()))) {
                 leaving.put(item.id(), item);
-            } else if (api.find(item.path()).isPresent()) {
+            } else if (api.find(item.path()).filter(AddOnApi::isMarked).isPresent()) {
                 wanted.put(item.id(), item);
                 held.add(item.path());
             } else if (known.hasRun(item)) { // so that it does not run again when its file is back

@@ -195,6 +195,23 @@ class AddOnDoubtsTest extends AddOnsFixture {
     }
 
     @Test
+    void aKeptNamespaceCanBeReleasedAfterARestart() throws IOException {
+        ResourceKey shop = new ResourceKey("namespaces", "", "shop");
+        write("n1/a.yaml", 0, "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
+        settle();
+        move("n1/a.yaml", "a");
+        settle();
+        restart("n1");
+        control.cluster.edit(shop, tree -> Json.child(tree, "metadata").remove("annotations"));
+        settle();
+
+        assertThat(control.cluster.committed("configmaps"))
+                .as("the inventory is gone")
+                .isEmpty();
+        assertThat(control.cluster.existing(shop).header().terminating()).isFalse();
+    }
+
+    @Test
     void theDirectoryOfStaticPodsHasNoAddOns() throws IOException {
         write("n1/a.yaml", 0, map("before", "x"));
         settle();
