@@ -9,6 +9,7 @@ export interface UndoOptions {
   to?: string;
   since?: string;
   until?: string;
+  deleteData?: boolean;
 }
 
 export interface UndoStep extends Place {
@@ -34,6 +35,10 @@ export interface UndoAnswer extends Incomplete {
   interrupted?: string;
 }
 
+/** Whether the plan leaves out a step that can destroy data. The server reports it as a conflict that names the option. */
+export const skipsData = ({ notes }: UndoAnswer) =>
+  notes.some(({ type, message }) => type === "conflict" && message.endsWith("--delete-data"));
+
 /** Undoes one change, and keeps the later ones. */
 export function undoOfChange(change: Place & Pick<Author, "revision">): UndoOptions {
   return { ...about(change), since: String(change.revision), until: String(change.revision) };
@@ -49,8 +54,9 @@ export function undoOfBurst(burst: Burst): UndoOptions {
 const quoted = (word: string) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
 /** The same undo, for a shell. */
-export function undoCommand({ object, namespace, user, to, since, until }: UndoOptions): string {
+export function undoCommand({ object, namespace, user, to, since, until, deleteData }: UndoOptions): string {
   const flags = Object.entries({ "-n": namespace, "--user": user, "--to": to, "--since": since, "--until": until });
   const words = [...(object ? [object] : []), ...flags.flatMap(([flag, value]) => (value ? [flag, value] : []))];
+  if (deleteData) words.push("--delete-data");
   return `troupe undo ${words.map(quoted).join(" ")}`;
 }

@@ -8,7 +8,7 @@ import { go, useRoute } from "../shell/route";
 import { Badge, Dialog, Empty, Missing, Problem } from "../ui";
 import { keyOf, nameOf, type Place } from "./journal";
 import { Fields } from "./parts";
-import { type UndoAnswer, type UndoOptions, type UndoStep, undoCommand } from "./undo-call";
+import { skipsData, type UndoAnswer, type UndoOptions, type UndoStep, undoCommand } from "./undo-call";
 
 const ACTIONS: Record<UndoStep["action"], [Tone, string]> = {
   create: ["good", "Create"],
@@ -56,26 +56,27 @@ export function UndoButton({ options, label = "Undo", about = "" }: { options: U
 export function OpenUndo() {
   const options = useStore(opened);
   const [outcome, ...others] = useStore(unseen);
-  if (options) return <UndoDialog key={options} options={options} onClose={() => opened.set(null)} />;
+  if (options) return <UndoDialog key={options} first={options} onClose={() => opened.set(null)} />;
   return outcome ? (
-    <UndoDialog key={outcome} options={outcome.options} outcome={outcome} onClose={() => unseen.set(others)} />
+    <UndoDialog key={outcome} first={outcome.options} outcome={outcome} onClose={() => unseen.set(others)} />
   ) : null;
 }
 
 /** Shows the plan that the server makes, and has it written when the user confirms. */
-function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outcome?: Outcome; onClose: () => void }) {
+function UndoDialog({ first, outcome, onClose }: { first: UndoOptions; outcome?: Outcome; onClose: () => void }) {
   const { now } = useCluster();
   const isInPast = Boolean(useRoute().query.at);
+  const [options, setOptions] = useState(first);
   const [answer, setAnswer] = useState(outcome?.answer ?? null);
   const [problem, setProblem] = useState(outcome?.problem ?? "");
   const [isBusy, setBusy] = useState(!outcome);
   const isClosed = useRef(false);
-  const call = async (confirmed?: string) => {
+  const call = async (sent: UndoOptions, confirmed?: string) => {
     setBusy(true);
     setProblem("");
-    const result: Outcome = { options, answer, problem: "" };
+    const result: Outcome = { options: sent, answer, problem: "" };
     try {
-      const next: UndoAnswer = await (await now.post("/troupe/undo", { ...options, confirmed })).json();
+      const next: UndoAnswer = await (await now.post("/troupe/undo", { ...sent, confirmed })).json();
       result.answer = next;
       if (next.interrupted) result.problem = `The undo was interrupted: ${next.interrupted}`;
       else if (confirmed && !next.written)
@@ -90,7 +91,7 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
     setBusy(false);
   };
   useEffect(() => {
-    if (!outcome) void call();
+    if (!outcome) void call(options);
     return () => {
       isClosed.current = true;
     };
@@ -98,8 +99,16 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
   const confirm = (plan: string | undefined) => {
     // The past would go on showing what the undo changes or deletes.
     if (isInPast) go({ at: null, compare: null });
-    void call(plan);
+    void call(options, plan);
   };
+  const setDeleteData = (isOn: boolean) => {
+    // A control node of 0.4.0 refuses the option, so it is sent only if it is set.
+    const next = { ...options, deleteData: isOn || undefined };
+    setOptions(next);
+    setAnswer(null);
+    void call(next);
+  };
+  const offersDeleteData = !answer?.written && (options.deleteData || (answer !== null && skipsData(answer)));
   const steps = answer?.steps ?? [];
   const done = steps.filter(({ result }) => result === "done").length;
   const isRisky = steps.some(({ action, warnings }) => ACTIONS[action][0] === "bad" || warnings.length > 0);
@@ -117,6 +126,17 @@ function UndoDialog({ options, outcome, onClose }: { options: UndoOptions; outco
           <p key={line}>{line}</p>
         ))}
         {answer ? <Plan answer={answer} /> : isBusy && <Empty>Making the plan…</Empty>}
+        {offersDeleteData && (
+          <label>
+            <input
+              type="checkbox"
+              checked={options.deleteData ?? false}
+              disabled={isBusy}
+              onChange={(event) => setDeleteData(event.currentTarget.checked)}
+            />{" "}
+            Also take the steps that can destroy data
+          </label>
+        )}
         <Problem text={problem} />
         <p role="status">{answer?.written ? `Undone: ${done} of ${steps.length}.` : answer && isBusy ? "Undoing…" : ""}</p>
         {answer && isComplete(answer) ? (

@@ -134,6 +134,21 @@ class ITUndo {
     }
 
     @Test
+    void theCommandThatUndoesAnUndoMayDeleteWhatHasComeBack() throws IOException {
+        admin.namespace("back");
+        admin.apply("test", """
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data, namespace: back},
+                 spec: {storageClassName: none, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}""");
+        long since = cluster.now() + 1;
+        alice.delete("PersistentVolumeClaim", "back", "data");
+
+        String reverse = after("To undo this: ", ends(0, admin.undo("-n back --user alice --yes --since " + since)));
+
+        assertThat(reverse).endsWith(" --delete-data");
+        assertThat(ends(0, admin.undo(reverse + " --yes"))).contains("- persistentvolumeclaims/back/data");
+    }
+
+    @Test
     void leavesLaterChangesOfOthersAndReportsConflicts() throws IOException {
         admin.namespace("user");
         admin.apply("test", MAP.formatted("c", "user", "a: old, b: old, c: old"));

@@ -139,6 +139,15 @@ record UndoHistory(Map<ResourceKey, Timeline> timelines, UndoSelection selection
         return namespace.isEmpty() ? List.of() : List.of("-n", namespace);
     }
 
+    /** The object that {@link #reverseScope} names; null for none. */
+    @Nullable ResourceKey namedInReverse(UndoPlan plan) {
+        ResourceKey object = selection.object();
+        boolean isNamed = object != null
+                && !object.resource().equals(Resources.NAMESPACES)
+                && plan.steps().stream().allMatch(step -> step.key().equals(object));
+        return isNamed ? object : null;
+    }
+
     /** The arguments that select the same objects. */
     List<String> scope() {
         List<String> words = new ArrayList<>();

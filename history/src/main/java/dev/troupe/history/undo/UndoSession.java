@@ -150,7 +150,8 @@ final class UndoSession {
         if (results.values().stream().anyMatch(StepResult::isDone)) {
             long head = api.history("extent", Map.of()).getFirst().path("head").asLong();
             if (head > history.head()) {
-                reverse = command(history.reverseScope(report.plan()), api.user(), history.head(), head);
+                reverse = command(history.reverseScope(report.plan()), api.user(), history.head(), head)
+                        + (reverseDeletesData() ? " --delete-data" : "");
             }
         }
         // After the objects, so that pods start on the old data with their old images.
@@ -168,6 +169,13 @@ final class UndoSession {
             commands.add(reverse);
         }
         reverse = String.join(" && ", commands);
+    }
+
+    private boolean reverseDeletesData() {
+        DataGuard guard = new DataGuard(history.namedInReverse(report.plan()), /* deleteData= */ false);
+        return report.plan().steps().stream()
+                .filter(step -> results.get(step.key()) instanceof StepResult result && result.isDone())
+                .anyMatch(guard::refusesReverse);
     }
 
     /** Also after an earlier run, whose command may have named the namespace in another way. */

@@ -66,6 +66,35 @@ class ITWebPageUndo extends PageInBrowser {
     }
 
     @Test
+    void aStepThatDestroysDataNeedsTheCheckbox() throws Exception {
+        String secret = "/api/v1/namespaces/default/secrets/login";
+        server.history.entries.clear();
+        StoredObject login = createSecret();
+        remember(login, 4, null);
+        List<StoredObject> both = List.of(login.at(4), createNotes().at(5));
+        server.history.states.replaceAll((revision, objects) -> revision < 5 ? objects : both);
+        open("#/changes");
+        browser.click("Undo all");
+        browser.awaitText("Also take the steps that can destroy data");
+        assertThat(browser.text()).contains("it is skipped", "Undo 1 object").doesNotContain("5 --delete-data");
+        browser.awaitTrue("!document.querySelector('dialog[open] input').checked");
+        checkView();
+
+        browser.evaluate("document.querySelector('dialog[open] input').click()");
+        browser.awaitText("Undo 2 objects");
+        assertThat(browser.text()).contains("5 --delete-data").doesNotContain("it is skipped");
+        assertThat(server.get(secret).statusCode()).isEqualTo(200);
+        browser.click("Undo 2 objects");
+        browser.awaitText("Undone: 2 of 2.");
+        assertThat(server.get(secret).statusCode()).isEqualTo(404);
+    }
+
+    private StoredObject createSecret() {
+        return server.cluster.create(
+                WrittenHistory.yaml("{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: default}}"));
+    }
+
+    @Test
     void aWriteOfTheManagersAloneHasNoRow() {
         StoredObject notes = createNotes();
         remember(notes, 6, WrittenHistory.yaml("{data: {a: b}}"));

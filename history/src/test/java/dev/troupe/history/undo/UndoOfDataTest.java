@@ -73,4 +73,18 @@ class UndoOfDataTest extends UndoRows {
         row("alice", "CREATED", key.path(), content);
         assertThat(plan(EVERYTHING).steps()).extracting(Step::key).containsExactly(key);
     }
+
+    @ParameterizedTest
+    @CsvSource({"Retain, Delete, false", "Delete, Retain, true"})
+    void theReverseOfAnUpdateMayNeedTheOption(String present, String former, boolean needsOption) throws IOException {
+        String volume = "persistentvolumes/data";
+        row("alice", "CREATED", volume, "spec: {persistentVolumeReclaimPolicy: " + former + "}");
+        row("bob", "UPDATED", volume, "spec: {persistentVolumeReclaimPolicy: " + present + "}");
+        UndoSelection ofBob = new UndoSelection(0, Long.MAX_VALUE, "bob", null);
+        Step step = UndoPlanner.plan(Timeline.of(lines), ofBob, List.of(), new DataGuard(null, true))
+                .steps()
+                .getFirst();
+
+        assertThat(new DataGuard(null, false).refusesReverse(step)).isEqualTo(needsOption);
+    }
 }

@@ -25,7 +25,7 @@ public record DataGuard(@Nullable ResourceKey named, boolean deleteData) {
 
     /** Why a step is skipped; empty if it may run. */
     public Optional<Note> refusal(Step step) {
-        if (deleteData || step.key().equals(named) || hasNoData(step)) {
+        if (allows(step)) {
             return Optional.empty();
         }
         return Hazards.destruction(step)
@@ -33,6 +33,15 @@ public record DataGuard(@Nullable ResourceKey named, boolean deleteData) {
                         step.key(),
                         "it is skipped, because undoing it can destroy data (" + hazard
                                 + "); to undo it, name it or add --delete-data"));
+    }
+
+    /** Whether the undo of a step that is done would be skipped. */
+    public boolean refusesReverse(Step step) {
+        return !allows(step) && Hazards.reverseDestroys(step);
+    }
+
+    private boolean allows(Step step) {
+        return deleteData || step.key().equals(named) || hasNoData(step);
     }
 
     private static boolean hasNoData(Step step) {

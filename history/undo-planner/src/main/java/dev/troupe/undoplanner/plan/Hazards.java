@@ -2,6 +2,7 @@ package dev.troupe.undoplanner.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.volume.copy.ReadySnapshot;
 import java.util.Optional;
@@ -42,6 +43,15 @@ public final class Hazards {
         return Optional.of(hazard).filter(text -> !text.isEmpty());
     }
 
+    /** Whether the undo of a step that is done may destroy data. */
+    static boolean reverseDestroys(Step step) {
+        return switch (step.action()) {
+            case DELETE -> false;
+            case UPDATE -> updateDestroys(step.key(), step.wanted(), step.base().declared());
+            case CREATE, REPLACE -> !ofDeletion(step.key(), step.wanted()).isEmpty();
+        };
+    }
+
     private static String ofCreation(Step step) {
         JsonNode status = step.base().object().path("status");
         boolean finished = FINISHED.contains(Json.text(status, "phase"))
@@ -57,9 +67,15 @@ public final class Hazards {
     }
 
     private static String ofUpdate(Step step) {
-        JsonNode had = step.base().declared().path("spec");
-        JsonNode gets = step.wanted().path("spec");
-        boolean destroys = switch (step.key().resource()) {
+        return updateDestroys(step.key(), step.base().declared(), step.wanted())
+                ? "its policy then deletes the content of volumes that are no longer in use"
+                : "";
+    }
+
+    private static boolean updateDestroys(ResourceKey key, JsonNode before, JsonNode after) {
+        JsonNode had = before.path("spec");
+        JsonNode gets = after.path("spec");
+        return switch (key.resource()) {
             case Resources.STATEFUL_SETS ->
                 deletesClaims(gets, "whenScaled")
                         && (gets.path("replicas").asInt() < had.path("replicas").asInt()
@@ -69,11 +85,14 @@ public final class Hazards {
                         && !Json.text(had, "persistentVolumeReclaimPolicy").equals("Delete");
             default -> false;
         };
-        return destroys ? "its policy then deletes the content of volumes that are no longer in use" : "";
     }
 
     private static String ofDeletion(Step step) {
-        return switch (step.key().resource()) {
+        return ofDeletion(step.key(), step.base().declared());
+    }
+
+    private static String ofDeletion(ResourceKey key, JsonNode declared) {
+        return switch (key.resource()) {
             case Resources.NAMESPACES -> "deletes everything in it, also the content of its volumes";
             case Resources.CUSTOM_RESOURCE_DEFINITIONS -> "deletes all objects of this kind";
             case Resources.PERSISTENT_VOLUME_CLAIMS, Resources.PERSISTENT_VOLUMES ->
@@ -81,11 +100,11 @@ public final class Hazards {
             case ReadySnapshot.RESOURCE -> "deletes the data of the snapshot, unless its class retains it";
             case Resources.SECRETS -> "erases its content, also from the history, unless deleted Secrets are kept";
             case Resources.STATEFUL_SETS ->
-                deletesClaims(step.base().declared().path("spec"), "whenDeleted")
+                deletesClaims(declared.path("spec"), "whenDeleted")
                         ? "deletes its claims, and the content of their volumes"
                         : "";
             default ->
-                Derivation.isCustom(step.key())
+                Derivation.isCustom(key)
                         ? "deletes what its operator has made for it, which may include claims and their content"
                         : "";
         };
