@@ -51,3 +51,11 @@ test("only an error of the text stops a creation before it begins", async () => 
   refuseJobs(404, 'namespaces "shop" not found');
   await expect(refuseErrorsOfText(new Api(""), planned(SHOP))).resolves.toBeUndefined();
 });
+
+test.each([
+  [400, 'admission webhook "teams.example.com" denied the request: the namespace has no team'],
+  [422, "jobs.batch \"pay\" is forbidden: ValidatingAdmissionPolicy 'a' with binding 'b' denied request: no params found"],
+])("a denial with %i does not stop a creation, since it may need an earlier object", async (status, message) => {
+  refuseJobs(status, message);
+  await expect(refuseErrorsOfText(new Api(""), planned(SHOP))).resolves.toBeUndefined();
+});

@@ -73,6 +73,8 @@ export async function check(api: Api, all: Planned[]): Promise<string> {
 /** The codes of malformed and of invalid objects. Other refusals depend on the cluster, which the earlier objects change. */
 const ERRORS_OF_TEXT = [400, 422];
 
+const DENIAL = /admission webhook ".*" denied the request|with binding '.*' denied request/;
+
 /** @throws Refusal if the text of any object is wrong, so that a typing error does not leave half of them created */
 export async function refuseErrorsOfText(api: Api, all: Planned[]): Promise<void> {
   for (const one of all) {
@@ -82,7 +84,9 @@ export async function refuseErrorsOfText(api: Api, all: Planned[]): Promise<void
       if (!(failure instanceof Refusal)) throw failure;
       // A webhook with side effects refuses every dry run with the code of a malformed object.
       const isAboutCheck = failure.message.includes("does not support dry run");
-      if (ERRORS_OF_TEXT.includes(failure.code) && !isAboutCheck) throw failure;
+      // Webhooks and policies deny with these codes too, perhaps only because an earlier object does not exist yet.
+      const isDenial = DENIAL.test(failure.message);
+      if (ERRORS_OF_TEXT.includes(failure.code) && !isAboutCheck && !isDenial) throw failure;
     }
   }
 }
