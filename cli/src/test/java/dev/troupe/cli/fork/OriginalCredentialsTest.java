@@ -59,7 +59,8 @@ class OriginalCredentialsTest {
             exchange.getResponseBody().write(answers.getOrDefault(path, "{}").getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
-        Credentials copy = Credentials.read(Files.writeString(folder.resolve("kubeconfig"), """
+        Credentials copy = Credentials.read(Files.writeString(
+                folder.resolve("kubeconfig"), """
                 current-context: c
                 contexts: [{name: c, context: {cluster: c, user: u}}]
                 clusters: [{name: c, cluster: {server: "http://127.0.0.1:%d"}}]

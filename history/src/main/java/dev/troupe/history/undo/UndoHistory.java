@@ -140,7 +140,8 @@ record UndoHistory(Map<ResourceKey, Timeline> timelines, UndoSelection selection
     }
 
     /** The object that {@link #reverseScope} names; null for none. */
-    @Nullable ResourceKey namedInReverse(UndoPlan plan) {
+    @Nullable
+    ResourceKey namedInReverse(UndoPlan plan) {
         ResourceKey object = selection.object();
         boolean isNamed = object != null
                 && !object.resource().equals(Resources.NAMESPACES)

@@ -77,7 +77,7 @@ class UndoOfDataTest extends UndoRows {
     @ParameterizedTest
     @CsvSource({"Retain, Delete, false", "Delete, Retain, true"})
     void theReverseOfAnUpdateMayNeedTheOption(String present, String former, boolean needsOption) throws IOException {
-        String volume = "persistentvolumes/data";
+        String volume = ResourceKey.clusterScoped("persistentvolumes", "data").path();
         row("alice", "CREATED", volume, "spec: {persistentVolumeReclaimPolicy: " + former + "}");
         row("bob", "UPDATED", volume, "spec: {persistentVolumeReclaimPolicy: " + present + "}");
         UndoSelection ofBob = new UndoSelection(0, Long.MAX_VALUE, "bob", null);

@@ -147,7 +147,11 @@ final class GuardUndo {
     private Undoing remarked() {
         remarks.removeIf(decision.evidence()::contains);
         return guard.with(
-                new UndoDecision(decision.revision(), decision.evidence() + String.join("", remarks), decision.pods(), List.copyOf(exempt)),
+                new UndoDecision(
+                        decision.revision(),
+                        decision.evidence() + String.join("", remarks),
+                        decision.pods(),
+                        List.copyOf(exempt)),
                 guard.pins());
     }
 

@@ -29,7 +29,11 @@ import java.util.stream.Stream;
  * @param writes whether the command may write, and so must refuse a kubeconfig of the past
  */
 public record ClusterSearch(
-        Optional<Path> given, String context, List<Path> onThisMachine, Map<String, String> environment, boolean writes) {
+        Optional<Path> given,
+        String context,
+        List<Path> onThisMachine,
+        Map<String, String> environment,
+        boolean writes) {
     /** Creates the search of a command that only reads. */
     public ClusterSearch(
             Optional<Path> given, String context, List<Path> onThisMachine, Map<String, String> environment) {

@@ -158,7 +158,8 @@ class GuardedRolloutTest extends GuardedWeb {
         patch(SECRET, "{\"metadata\":{\"annotations\":{\"troupe.dev/guard\":\"false\"}}}");
         pass(90);
 
-        assertThat(reason()).isEqualTo("Undone");
+        assertThat(reason()).isEqualTo("UndoFailed");
+        assertThat(message()).contains("was reverted only in part", "Secret app has changed with it");
         assertThat(view(SECRET).at("/data/P").asText()).isEqualTo("Mg==");
     }
 

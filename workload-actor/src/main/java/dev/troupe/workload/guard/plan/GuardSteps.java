@@ -230,7 +230,9 @@ public final class GuardSteps {
         if (!pins.equals(undo.pins())) {
             UndoDecision first = undo.decision();
             return undo.with(
-                    new UndoDecision(first.revision(), first.evidence(), GuardPod.uids(scene.unready()), first.exempt()), pins);
+                    new UndoDecision(
+                            first.revision(), first.evidence(), GuardPod.uids(scene.unready()), first.exempt()),
+                    pins);
         }
         Report report = guard.report();
         if (scene.hasRecovered(undo, STABLE, window, now)) {
