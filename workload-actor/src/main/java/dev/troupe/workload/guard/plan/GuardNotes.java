@@ -133,7 +133,7 @@ public record GuardNotes(
      *
      * @param revision the revision of the state that was judged
      * @param pods the uids of failing pods by name
-     * @param exempt the ConfigMaps and Secrets that have changed with the change and are not put back
+     * @param exempt the Secrets that have changed with the change and are not put back
      */
     public record UndoDecision(
             long revision,

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /** Chooses the versions from which {@link UndoPlanner} takes a change back. It can be repeated after any write. */
 public final class GuardReversal {
-    /** An exempt object that is edited within this time before a change belongs to it. */
+    /** An exempt Secret that is edited within this time before a change belongs to it. */
     private static final Duration SHORTLY_BEFORE = Duration.ofMinutes(2);
 
     private final GuardHistory history;
@@ -97,7 +97,7 @@ public final class GuardReversal {
     }
 
     /**
-     * The names of the exempt ConfigMaps and Secrets that have changed with the change. The old pods may run only because they
+     * The names of the exempt Secrets that have changed with the change. The old pods may run only because they
      * started with the earlier values.
      *
      * @param since when the watch of the change began
@@ -107,6 +107,7 @@ public final class GuardReversal {
         String cause = restartedFor(withTemplate(change));
         String newCause = cause.equals(restartedFor(former)) ? "" : cause;
         return former.references().stream()
+                .filter(key -> key.resource().equals(Resources.SECRETS))
                 .filter(key -> hasExemptChange(key, since, newCause))
                 .map(ConfigContent::name)
                 .toList();
