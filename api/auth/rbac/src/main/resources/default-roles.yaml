@@ -633,7 +633,7 @@ roles:
     accounts: [kube-system/ingress-certificate-controller]
   system:controller:gateway-controller:
     rules:
-      - read gateway.networking.k8s.io gatewayclasses,gateways,httproutes,grpcroutes,referencegrants
+      - read gateway.networking.k8s.io gatewayclasses,gateways,httproutes,grpcroutes,referencegrants,backendtlspolicies
       - create gateway.networking.k8s.io gatewayclasses
       - update,patch gateway.networking.k8s.io gatewayclasses/status,gateways/status,httproutes/status,grpcroutes/status
       - read,create,update,delete core services

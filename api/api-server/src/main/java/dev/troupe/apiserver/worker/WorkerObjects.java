@@ -29,6 +29,7 @@ final class WorkerObjects {
             Resources.INGRESSES,
             Gateways.CLASSES,
             Gateways.GRANTS,
+            Gateways.TLS_POLICIES,
             Gateways.GATEWAYS,
             Gateways.HTTP_ROUTES,
             Gateways.GRPC_ROUTES);

@@ -106,6 +106,7 @@ final class GatewayCluster implements AutoCloseable {
             case "EndpointSlice" -> Resources.ENDPOINT_SLICES;
             case "IPAddressPool" -> Resources.IP_ADDRESS_POOLS;
             case "GatewayClass" -> Gateways.CLASSES;
+            case "BackendTLSPolicy" -> Gateways.TLS_POLICIES;
             case "Gateway", "HTTPRoute", "GRPCRoute", "ReferenceGrant" ->
                 kind.toLowerCase(Locale.ROOT) + "s." + Gateways.GROUP;
             default -> kind.toLowerCase(Locale.ROOT) + 's';

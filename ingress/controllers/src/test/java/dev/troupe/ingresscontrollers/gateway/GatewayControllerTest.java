@@ -290,4 +290,14 @@ final class GatewayControllerTest {
                         cluster.at("GRPCRoute", "shop/pay", "/status/parents").findValuesAsText("controllerName"))
                 .containsExactly("example.com/other"));
     }
+
+    @Test
+    void acceptsNoGatewayThatIsToShowBackendsACertificate() {
+        cluster.put(
+                "Gateway",
+                "shop/web",
+                "spec: {gatewayClassName: 'troupe', tls: {backend: {clientCertificateRef: {name: 'own'}}}, listeners: ["
+                        + HTTP + "]}");
+        cluster.awaitConditions("Gateway", "shop/web", "", "Accepted=False/Invalid");
+    }
 }

@@ -215,6 +215,23 @@ final class GatewayProxyTest {
     }
 
     @Test
+    void sendsNothingToAServiceThatAsksForTls() throws Exception {
+        rules("policy", "{->c}");
+        int port = serve("policy", HTTP);
+        assertThat(who(port, "h/")).isEqualTo("c");
+        String spec = "spec: {targetRefs: [{group: '', kind: 'Service', name: 'c'%s}]}";
+        try {
+            cluster.put("BackendTLSPolicy", "shop/tls", spec.formatted(""));
+            eventually(() -> assertThat(who(port, "h/")).isEqualTo("500"));
+            cluster.awaitConditions("HTTPRoute", "shop/policy", "/parents/0", "ResolvedRefs=False/UnsupportedProtocol");
+            cluster.put("BackendTLSPolicy", "shop/tls", spec.formatted(", sectionName: 'other'"));
+            eventually(() -> assertThat(who(port, "h/")).isEqualTo("c"));
+        } finally {
+            cluster.objects.erase(GatewayCluster.key("BackendTLSPolicy", "shop/tls"));
+        }
+    }
+
+    @Test
     void answersWhatItCannotForward() throws Exception {
         rules("errors", """
                 {matches: [{path: {value: '/slow'}}], ->a, timeouts: {request: '1m', backendRequest: '200ms'}},

@@ -26,9 +26,11 @@ public final class Gateways {
     public static final String HTTP_ROUTES = "httproutes." + GROUP;
     public static final String GRPC_ROUTES = "grpcroutes." + GROUP;
     public static final String GRANTS = "referencegrants." + GROUP;
+    public static final String TLS_POLICIES = "backendtlspolicies." + GROUP;
 
     /** All that Troupe reads. */
-    public static final List<String> RESOURCES = List.of(CLASSES, GRANTS, GATEWAYS, HTTP_ROUTES, GRPC_ROUTES);
+    public static final List<String> RESOURCES =
+            List.of(CLASSES, GRANTS, TLS_POLICIES, GATEWAYS, HTTP_ROUTES, GRPC_ROUTES);
 
     /** These and the resources of Ingresses: all that decides where the proxy sends a request. */
     public static final List<String> ROUTING = Stream.concat(
@@ -103,6 +105,20 @@ public final class Gateways {
                         .map(grant -> grant.view().path("spec"))
                         .anyMatch(spec -> spec.path("from").valueStream().anyMatch(isSource)
                                 && spec.path("to").valueStream().anyMatch(isTarget));
+    }
+
+    /** Returns the references of a BackendTLSPolicy to a Service. One with a {@code sectionName} means only the port of that name. */
+    public static List<JsonNode> targetsOf(StoredObject tlsPolicy, ResourceKey service) {
+        if (!tlsPolicy.key().namespace().equals(service.namespace())) {
+            return List.of();
+        }
+        return tlsPolicy
+                .view()
+                .at("/spec/targetRefs")
+                .valueStream()
+                .filter(reference -> target(reference, "Service", Resources.SERVICES, service.namespace())
+                        .equals(Optional.of(service)))
+                .toList();
     }
 
     /** Returns the objects that every node needs to serve a Gateway: its ports, and the Secrets of its HTTPS listeners. */

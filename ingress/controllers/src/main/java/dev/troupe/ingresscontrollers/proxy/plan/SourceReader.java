@@ -28,7 +28,10 @@ import java.util.function.Function;
  * @param gateways those of these classes
  */
 record SourceReader(
-        Map<ResourceKey, StoredObject> classes, Map<ResourceKey, StoredObject> gateways, List<StoredObject> grants) {
+        Map<ResourceKey, StoredObject> classes,
+        Map<ResourceKey, StoredObject> gateways,
+        List<StoredObject> grants,
+        List<StoredObject> tlsPolicies) {
 
     static SourceReader of(Function<String, List<StoredObject>> all) {
         Map<ResourceKey, StoredObject> classes = new HashMap<>();
@@ -43,7 +46,7 @@ record SourceReader(
                 gateways.put(gateway.key(), gateway);
             }
         }
-        return new SourceReader(classes, gateways, all.apply(Gateways.GRANTS));
+        return new SourceReader(classes, gateways, all.apply(Gateways.GRANTS), all.apply(Gateways.TLS_POLICIES));
     }
 
     /** Empty if it belongs to another controller. */
@@ -122,7 +125,7 @@ record SourceReader(
         spec.findValues("backendRefs").forEach(some -> some.forEach(backends::add));
         for (JsonNode backend : backends) {
             Gateways.target(backend, "Service", Resources.SERVICES, namespace)
-                    .ifPresent(service -> needs.addAll(permitted(route, "Service", new Need(service))));
+                    .ifPresent(service -> needs.addAll(backend(route, service)));
         }
         List<String> hostnames = Json.texts(spec.path("hostnames"));
         return Optional.of(new RouteSource(
@@ -131,6 +134,20 @@ record SourceReader(
                 needs,
                 hostnames.isEmpty() ? Set.of("") : Set.copyOf(hostnames),
                 spec.findValues("filters").stream().anyMatch(filters -> !filters.isEmpty())));
+    }
+
+    /** A Service comes with its BackendTLSPolicies. They count for the same budget, so the proxy gets all or none. */
+    private List<Need> backend(StoredObject route, ResourceKey service) {
+        List<Need> needs = new ArrayList<>(permitted(route, "Service", new Need(service)));
+        if (needs.isEmpty()) {
+            return needs;
+        }
+        for (StoredObject policy : tlsPolicies) {
+            if (!Gateways.targetsOf(policy, service).isEmpty()) {
+                needs.add(new Need(policy.key()));
+            }
+        }
+        return needs;
     }
 
     /** To how many of Troupe's listeners a reference can attach a route. */

@@ -39,6 +39,12 @@ public final class Gateway {
                     "InvalidParameters",
                     "The Gateway or its class has a parametersRef; Troupe takes none");
         }
+        if (spec.at("/tls/backend").has("clientCertificateRef")) {
+            return Verdict.no(
+                    Verdict.ACCEPTED,
+                    "Invalid",
+                    "spec.tls.backend is not supported: Troupe shows backends no certificate");
+        }
         for (JsonNode address : spec.path("addresses")) {
             if (!address.path("type").asText("IPAddress").equals("IPAddress")) {
                 return Verdict.no(

@@ -27,11 +27,13 @@ public final class GatewayPlan {
     private final Map<String, Gateway> gateways = new TreeMap<>();
     private final Map<StoredObject, List<Parent>> routes = new LinkedHashMap<>();
     private final Set<ResourceKey> services = new HashSet<>();
+    private final List<StoredObject> tlsPolicies;
 
     /** What one of Troupe's Gateways says about a route. */
     public record Parent(JsonNode reference, List<Verdict> verdicts) {}
 
     public GatewayPlan(GatewayInputs inputs) {
+        tlsPolicies = inputs.all(Gateways.TLS_POLICIES);
         inputs.all(Gateways.CLASSES).stream()
                 .filter(Gateways::isOurs)
                 .forEach(each -> classes.put(each.key().name(), each));
@@ -61,7 +63,7 @@ public final class GatewayPlan {
                     || !parent.path("kind").asText("Gateway").equals("Gateway")) {
                 continue;
             }
-            route = route == null ? new Route(object, grants, inputs) : route;
+            route = route == null ? new Route(object, grants, tlsPolicies, inputs) : route;
             Verdict accepted = gateway.attach(route, parent, inputs);
             List<Verdict> verdicts = new ArrayList<>(List.of(accepted, route.resolved()));
             if (accepted.holds()) {

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ final class Route {
     private final StoredObject object;
     private final Gateways.Grants grants;
     private final GatewayInputs inputs;
+    private final List<StoredObject> tlsPolicies;
     private final boolean grpc;
     private final List<Entry> entries = new ArrayList<>();
     private final List<Verdict> unresolved = new ArrayList<>();
@@ -46,10 +48,11 @@ final class Route {
     /** A match with its rule. */
     record Entry(Match match, Found found) {}
 
-    Route(StoredObject object, Gateways.Grants grants, GatewayInputs inputs) {
+    Route(StoredObject object, Gateways.Grants grants, List<StoredObject> tlsPolicies, GatewayInputs inputs) {
         this.object = object;
         this.grants = grants;
         this.inputs = inputs;
+        this.tlsPolicies = tlsPolicies;
         this.grpc = object.key().resource().equals(Gateways.GRPC_ROUTES);
         JsonNode all = object.view().at("/spec/rules");
         this.rules = all.size();
@@ -246,11 +249,23 @@ final class Route {
             // A request that returns to the proxy would go round until it has taken the connections of all Gateways.
             return unresolved("InvalidKind", "The Service " + name + " belongs to a Gateway");
         }
-        if (ServiceEndpoints.portName(service.view(), port).isEmpty()) {
+        Optional<String> portName = ServiceEndpoints.portName(service.view(), port);
+        if (portName.isEmpty()) {
             return unresolved("BackendNotFound", "The Service " + name + " has no TCP port " + port);
+        }
+        if (needsTls(key, portName.get())) {
+            return unresolved(
+                    "UnsupportedProtocol", "The Service " + name + " has a BackendTLSPolicy, which is not supported");
         }
         services.add(key);
         return new ServiceBackendRef(name, "", port);
+    }
+
+    /** Requests must not reach such a port in clear, or without a check of its certificate. */
+    private boolean needsTls(ResourceKey service, String portName) {
+        return tlsPolicies.stream()
+                .flatMap(policy -> Gateways.targetsOf(policy, service).stream())
+                .anyMatch(target -> target.path("sectionName").asText(portName).equals(portName));
     }
 
     private @Nullable ServiceBackendRef unresolved(String reason, String message) {
