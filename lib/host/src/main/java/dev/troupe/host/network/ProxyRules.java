@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProxyRules extends ProxySelector {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyRules.class);
+    /** Stands for a proxy that Troupe cannot use. No resolver knows this name (RFC 6761), so every client fails as it does without a network. */
+    public static final HttpProxy UNUSABLE = new HttpProxy("unusable-proxy.invalid.", 1, "", "");
+
     private static final String NO_PROXY = "NO_PROXY";
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
@@ -86,8 +89,11 @@ public final class ProxyRules extends ProxySelector {
         try {
             return value.isEmpty() ? Optional.empty() : Optional.of(HttpProxy.parse(value));
         } catch (IllegalArgumentException e) {
-            LOG.warn("Troupe's own calls ignore {}: {}", name, Failures.text(e));
-            return Optional.empty();
+            LOG.warn(
+                    "Troupe cannot use {}, so its own calls fail unless NO_PROXY names their host: {}",
+                    name,
+                    Failures.text(e));
+            return Optional.of(UNUSABLE);
         }
     }
 

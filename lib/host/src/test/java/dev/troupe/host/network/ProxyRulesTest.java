@@ -70,8 +70,10 @@ class ProxyRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"socks5://me:secret@a:1", "https://a", "me:secret@a:b", "me:%secret@a", "http://"})
-    void ignoresAProxyThatItCannotUse(String value) {
+    void doesNotBypassAProxyThatItCannotUse(String value) {
         assertThatThrownBy(() -> HttpProxy.parse(value)).message().doesNotContain("secret");
-        assertThat(proxy("https://example.org", Map.of("HTTPS_PROXY", value))).isEmpty();
+        assertThat(proxy("https://example.org", Map.of("HTTPS_PROXY", value))).contains(ProxyRules.UNUSABLE);
+        assertThat(proxy("https://example.org", Map.of("HTTPS_PROXY", value, "NO_PROXY", "example.org")))
+                .isEmpty();
     }
 }
