@@ -18,8 +18,10 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.TrustOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -261,6 +263,14 @@ public final class ReverseProxy {
                 .setSsl(tls)
                 .setMethod(method)
                 .setURI(uri);
+        if (backend.trust() instanceof TrustOptions trust) {
+            // These options are a part of the pool's key, so no connection that was not verified is reused.
+            options.setSslOptions(new ClientSSLOptions()
+                    .setTrustOptions(trust)
+                    .setHostnameVerificationAlgorithm("HTTPS")
+                    .setSslHandshakeTimeout(settings.connectTimeout().toMillis())
+                    .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS));
+        }
         boolean named = tls && !backend.name().isEmpty() && HostAndPort.parseAuthority(backend.name(), -1) != null;
         String name = named ? backend.name() : serverName;
         return name == null

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -27,6 +28,11 @@ public final class TlsSecrets {
     public static Pair make(String commonName) {
         Identity identity = AUTHORITY.server(commonName, List.of(commonName), Instant.now());
         return new Pair(identity.certificatePem(), identity.keyPem());
+    }
+
+    /** The CA that has signed the certificates of {@link #make}. */
+    public static X509Certificate authority() {
+        return AUTHORITY.self().certificate();
     }
 
     /** With an RSA key, created by the JDK's keytool. */

@@ -3,23 +3,20 @@ package dev.troupe.pki;
 import dev.troupe.api.GoUrl;
 import dev.troupe.host.network.HttpProxy;
 import dev.troupe.host.network.ProxyRules;
-import java.io.IOException;
+import dev.troupe.host.network.SystemAuthorities;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +53,7 @@ public final class Egress {
     /** Returns a trust manager for the machine's CAs, which the first call reads. */
     public synchronized X509TrustManager trust() {
         if (trust == null) {
-            trust = trusting(SystemAuthorities.read(environment, Path.of("/")));
+            trust = SystemAuthorities.trusting(SystemAuthorities.read(environment, Path.of("/")));
         }
         return trust;
     }
@@ -69,7 +66,7 @@ public final class Egress {
     public HttpClient.Builder client(List<X509Certificate> authorities) {
         return HttpClient.newBuilder()
                 .proxy(proxies)
-                .sslContext(context(authorities.isEmpty() ? trust() : trusting(authorities)));
+                .sslContext(context(authorities.isEmpty() ? trust() : SystemAuthorities.trusting(authorities)));
     }
 
     /** Returns a request with the {@link #proxyHeaders}. */
@@ -113,7 +110,9 @@ public final class Egress {
     public String describe(URI url) {
         return url
                 + proxies.proxyFor(url)
-                        .map(proxy -> " (through the proxy " + proxy + ')')
+                        .map(proxy -> proxy.equals(ProxyRules.UNUSABLE)
+                                ? " (Troupe cannot use this machine's proxy; name the host in NO_PROXY to call it directly)"
+                                : " (through the proxy " + proxy + ')')
                         .orElse("");
     }
 
@@ -126,25 +125,5 @@ public final class Egress {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has TLS", e);
         }
-    }
-
-    private static X509TrustManager trusting(Collection<X509Certificate> authorities) {
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (X509Certificate authority : authorities) {
-                store.setCertificateEntry("ca-" + store.size(), authority);
-            }
-            return verifier(store);
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("every JDK has key stores", e);
-        }
-    }
-
-    /** Returns a trust manager for a key store, or for that of the Java runtime if {@code store} is null. */
-    static X509TrustManager verifier(@Nullable KeyStore store) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(store);
-        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 }

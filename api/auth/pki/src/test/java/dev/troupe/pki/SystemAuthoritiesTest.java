@@ -2,6 +2,7 @@ package dev.troupe.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.host.network.SystemAuthorities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -100,7 +100,7 @@ public record ProxyCommand(Config config, Path jar, Path accessLogs) {
                         : "-"));
         command.addAll(java());
         process.keeper()
-                .start(Programs.local(command)
+                .start(Programs.verifying(command)
                         .directory(process.directory().toFile())
                         .inheritIO()
                         .redirectInput(new File("/dev/null")));

@@ -21,6 +21,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,12 +102,16 @@ final class AccessCheck {
                 .recover(failure -> {
                     LOG.debug("the authentication service {} does not answer", host, failure);
                     return refuse(Reply.error(
-                            Reply.INVALID,
-                            "the authentication service does not answer: "
-                                    + (failure instanceof NoServer
-                                            ? Failures.text(failure)
-                                            : "the connection has failed or timed out")));
+                            Reply.INVALID, "the authentication service does not answer: " + cause(failure)));
                 });
+    }
+
+    private static String cause(Throwable failure) {
+        return switch (failure) {
+            case NoServer none -> Failures.text(none);
+            case SSLHandshakeException _ -> "the TLS handshake has failed; this node may not trust its certificate";
+            default -> "the connection has failed or timed out";
+        };
     }
 
     private static final class NoServer extends Exception {
@@ -120,6 +126,13 @@ final class AccessCheck {
         Backend.Protocol protocol = external.tls() ? Backend.Protocol.HTTPS : Backend.Protocol.HTTP;
         Promise<List<Backend>> chosen = Promise.promise();
         BackendChooser.Refusal refusal = (_, why) -> chosen.fail(new NoServer(why));
+        Consumer<List<Backend>> outsideServers = some -> {
+            if (external.tls()) {
+                engine.outsideTrust.verified(some).onComplete(chosen);
+            } else {
+                chosen.complete(some);
+            }
+        };
         // A host of this cluster is asked through this node's own port, so that its rules and guards apply.
         Runnable home = () -> {
             int port = routes.localPort(external.tls());
@@ -136,9 +149,16 @@ final class AccessCheck {
                     new BackendChooser.Wish(incoming.client.address(), null, null),
                     incoming.request,
                     headers,
-                    some -> chosen.complete(some.stream()
-                            .map(each -> new Backend(each.host(), each.port(), protocol, host))
-                            .toList()),
+                    some -> {
+                        // Only the servers of an ExternalName Service have a name.
+                        if (external.tls() && !some.getFirst().name().isEmpty()) {
+                            outsideServers.accept(some);
+                        } else {
+                            chosen.complete(some.stream()
+                                    .map(each -> new Backend(each.host(), each.port(), protocol, host))
+                                    .toList());
+                        }
+                    },
                     refusal);
         } else if (!BackendChooser.beginsRound(incoming.request, headers)) {
             refusal.answer(Reply.INVALID, "its URL needs authentication itself");
@@ -148,7 +168,7 @@ final class AccessCheck {
             home.run();
         } else {
             ServiceTarget.External outside = new ServiceTarget.External(host, external.port(), protocol);
-            engine.backends.resolve(incoming.request, outside, chosen::complete, (code, why) -> {
+            engine.backends.resolve(incoming.request, outside, outsideServers, (code, why) -> {
                 // DNS must lead here. Otherwise anybody could take over an outside service by naming its host in an
                 // Ingress.
                 if (why.endsWith(ExternalAddresses.OF_CLUSTER)

@@ -24,6 +24,7 @@ public final class RouteEngine {
     final IngressSettings settings;
     final BackendChooser backends;
     final Passwords passwords;
+    final OutsideTrust outsideTrust = new OutsideTrust();
     final RateLimiter limiter = new RateLimiter();
     final Semaphore mirrorRoom = new Semaphore(MIRRORED_BYTES);
     private final RouteMetrics metrics = new RouteMetrics();

@@ -47,6 +47,11 @@ public final class Programs {
         return local(Arrays.asList(command));
     }
 
+    /** Prepares a program that verifies servers with the machine's CAs, and uses no proxy. */
+    public static ProcessBuilder verifying(List<String> command) {
+        return keeping(command, name -> isUsual(name) || name.startsWith("SSL_CERT_"));
+    }
+
     /** Prepares a program that also downloads, such as containerd. */
     public static ProcessBuilder fetching(List<String> command) {
         ProcessBuilder builder = keeping(command, name -> isUsual(name) || OUTSIDE.contains(name));

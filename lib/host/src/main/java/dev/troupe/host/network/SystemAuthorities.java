@@ -1,13 +1,19 @@
-package dev.troupe.pki;
+package dev.troupe.host.network;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +21,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * The CAs that this machine trusts. They are in the files where Go programs such as Kubernetes and containerd look for
  * them: a machine without a JDK has no store in Java's format.
  */
-final class SystemAuthorities {
+public final class SystemAuthorities {
     private static final Logger LOG = LoggerFactory.getLogger(SystemAuthorities.class);
 
     /** The bundles of Debian, Red Hat, SUSE and Alpine, and of their relatives. The first that exists counts. */
@@ -46,7 +55,7 @@ final class SystemAuthorities {
      *
      * @param root of the machine's files
      */
-    static Set<X509Certificate> read(Map<String, String> environment, Path root) {
+    public static Set<X509Certificate> read(Map<String, String> environment, Path root) {
         String bundle = environment.getOrDefault("SSL_CERT_FILE", "");
         String folders = environment.getOrDefault("SSL_CERT_DIR", "");
         Set<X509Certificate> found = new LinkedHashSet<>();
@@ -92,18 +101,41 @@ final class SystemAuthorities {
         }
         while (certificates.find()) {
             try {
-                found.add(Pem.parseCertificate(certificates.group()));
-            } catch (IllegalArgumentException e) {
-                LOG.warn("a CA in {} is left out: {}", file, String.valueOf(e.getCause()));
+                InputStream text = new ByteArrayInputStream(certificates.group().getBytes(StandardCharsets.ISO_8859_1));
+                found.add((X509Certificate)
+                        CertificateFactory.getInstance("X.509").generateCertificate(text));
+            } catch (CertificateException e) {
+                LOG.warn("a CA in {} is left out: {}", file, e.toString());
             }
         }
     }
 
     private static void addRuntime(Set<X509Certificate> found) {
         try {
-            found.addAll(List.of(Egress.verifier(null).getAcceptedIssuers()));
+            found.addAll(List.of(verifier(null).getAcceptedIssuers()));
         } catch (GeneralSecurityException e) {
             LOG.warn("cannot read the CAs of the Java runtime: {}", e.toString());
         }
+    }
+
+    /** Returns a trust manager for these CAs alone. */
+    public static X509TrustManager trusting(Collection<X509Certificate> authorities) {
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            for (X509Certificate authority : authorities) {
+                store.setCertificateEntry("ca-" + store.size(), authority);
+            }
+            return verifier(store);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("every JDK has key stores", e);
+        }
+    }
+
+    /** Returns a trust manager for a key store, or for that of the Java runtime if {@code store} is null. */
+    private static X509TrustManager verifier(@Nullable KeyStore store) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return (X509TrustManager) factory.getTrustManagers()[0];
     }
 }
