@@ -139,6 +139,7 @@ public final class AdmissionChain implements ObjectClient {
                 new RuntimeClassAdmission(feed),
                 new LimitRangeAdmission(entities, feed, kinds),
                 new PodResizeAdmission(feed, written),
+                new StopAfterAdmission(feed, written),
                 new PodSecurityNamespaces(feed, written),
                 new PodSecurityAdmission(entities, feed, written, audit),
                 new DeviceAdminAccess(entities, feed, written),
