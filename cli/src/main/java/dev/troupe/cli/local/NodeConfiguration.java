@@ -13,6 +13,7 @@ import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.volume.SizeLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -100,10 +101,9 @@ final class NodeConfiguration {
         settings.put("troupe.node.state-directory", directory.pods(node.name()).toString());
         settings.put("troupe.node.log-directory", data.resolve("logs").toString());
         settings.put("troupe.node.cgroup-root", cgroupRoot(cluster));
+        settings.put("troupe.node.annotations", Map.of(SizeLimit.OPTIONAL, "true"));
         settings.putAll(SHARED_DISK);
-        List<String> roles = new ArrayList<>(node.roles());
-        roles.add("name-" + node.name());
-        settings.put("pekko.cluster.roles", roles);
+        settings.put("pekko.cluster.roles", clusterRoles());
         settings.put(
                 "troupe.cluster.tls.directory", directory.nodePki(node.name()).toString());
         settings.put(
@@ -166,6 +166,12 @@ final class NodeConfiguration {
                 data.resolve("database").toString());
         settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
         return settings;
+    }
+
+    private List<String> clusterRoles() {
+        List<String> roles = new ArrayList<>(node.roles());
+        roles.add("name-" + node.name());
+        return roles;
     }
 
     void write() {

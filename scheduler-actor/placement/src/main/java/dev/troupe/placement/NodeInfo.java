@@ -5,6 +5,7 @@ import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.SizeLimit;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ record NodeInfo(
         String name,
         boolean unschedulable,
         boolean ignoresCertificates,
+        boolean lacksSizeLimit,
         List<Taint> taints,
         Map<String, String> labels,
         long allocatableMillicores,
@@ -33,6 +35,7 @@ record NodeInfo(
                 node.key().name(),
                 view.spec().unschedulable(),
                 ClusterVersion.isTooOldFor(ClusterFeature.KUBERNETES_1_37, view),
+                SizeLimit.isLacking(node),
                 view.spec().taints(),
                 node.header().labels(),
                 allocatable.get(ResourceAmounts.CPU),
@@ -48,7 +51,9 @@ record NodeInfo(
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
         }
-        if (!labels.equals(before.labels) || ignoresCertificates != before.ignoresCertificates) {
+        if (!labels.equals(before.labels)
+                || ignoresCertificates != before.ignoresCertificates
+                || lacksSizeLimit != before.lacksSizeLimit) {
             news.add(ClusterEvent.NODE_LABELS);
         }
         if (allocatableMillicores != before.allocatableMillicores

@@ -122,6 +122,11 @@ public final class NodeTable {
         return nodes[place].labels();
     }
 
+    /** See {@link dev.troupe.protocol.volume.SizeLimit#isLacking}. */
+    public boolean lacksSizeLimit(int place) {
+        return nodes[place].lacksSizeLimit();
+    }
+
     public List<HostPort> usedPorts(int place) {
         return usedPorts[place];
     }

@@ -72,6 +72,23 @@ class DriverVolumesTest {
     }
 
     @Test
+    void aNodeWithoutLoopDevicesTakesOnlyPlainDirectories() {
+        nodes.putNode(Builders.node("n1")
+                .with(tree -> tree.withObject("/metadata/annotations").put("local.troupe.dev/size-limit", "none"))
+                .stored());
+        String storageClass = """
+            {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "local", "annotations": {%s}},
+             "provisioner": "local.troupe.dev", "volumeBindingMode": "WaitForFirstConsumer"}""";
+        put(storageClass.formatted(""));
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "data"},
+             "spec": {"storageClassName": "local", "resources": {"requests": {"storage": "2Gi"}}}}""");
+        assertThat(passes(new VolumeBinding(), pod("web", "data"))).isFalse();
+        put(storageClass.formatted("\"local.troupe.dev/size-limit\": \"none\""));
+        assertThat(passes(new VolumeBinding(), pod("web", "data"))).isTrue();
+    }
+
+    @Test
     void aVolumeIsCreatedWhereTheDriverHasSpace() {
         put("""
             {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": {"name": "fast"},

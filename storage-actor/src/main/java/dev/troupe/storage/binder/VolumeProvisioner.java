@@ -103,11 +103,25 @@ final class VolumeProvisioner {
                     "UnknownValue",
                     "this version of Troupe does not know the value of " + SizeLimit.KEY + " on the node " + node);
         }
+        if (!canLimit(found, claim, storageClass)) {
+            return failed(
+                    claim,
+                    failure(
+                            storageClass,
+                            "the node " + node + " cannot limit the size of a volume, because it lacks loop devices or"
+                                    + " e2fsprogs. Provide them and restart Troupe there, or use a class with the annotation "
+                                    + SizeLimit.KEY + ": none"));
+        }
         SizeLimit limit = sizeLimit(claim, storageClass, node, found.sizeLimit());
         boolean isFile = limit == SizeLimit.FILE_SYSTEM || claim.mode().equals("Block");
         boolean isPooled = ScheduleSteps.wantsPool(claim.object(), isFile, objects);
         String hostname = found.labels().getOrDefault(StorageClass.HOSTNAME, node);
         return writer.provision(claim, NewVolume.local(claim, storageClass, hostname, limit, isPooled));
+    }
+
+    private static boolean canLimit(StorageNode node, Claim claim, StorageClass storageClass) {
+        String ofClaim = claim.object().metadata().annotation(SizeLimit.KEY);
+        return !node.lacksLimit() || !SizeLimit.isRequired(ofClaim, storageClass.sizeLimit());
     }
 
     /** As the class asks, unless the claim wants a limit, and if its node can do that. A block device always has a size. */
@@ -127,10 +141,14 @@ final class VolumeProvisioner {
 
     /** For classes that bind immediately: volumes are spread over the nodes. */
     private String anyNode(Claim claim, StorageClass storageClass) {
-        List<String> names = nodes.entrySet().stream()
+        List<String> allowed = nodes.entrySet().stream()
                 .filter(node -> storageClass.allows(node.getValue().labels()))
                 .map(Map.Entry::getKey)
                 .toList();
+        List<String> able = allowed.stream()
+                .filter(name -> nodes.get(name) instanceof StorageNode node && canLimit(node, claim, storageClass))
+                .toList();
+        List<String> names = able.isEmpty() ? allowed : able;
         int hash = claim.object().header().uid().hashCode();
         return names.isEmpty() ? "" : names.get(Math.floorMod(hash, names.size()));
     }

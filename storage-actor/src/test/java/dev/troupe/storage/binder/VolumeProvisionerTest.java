@@ -99,11 +99,13 @@ class VolumeProvisionerTest {
         assertThat(cluster.committed(Resources.PERSISTENT_VOLUMES)).isEmpty();
     }
 
-    /** Binds a claim on a node, each with its annotation for the size limit, and returns the volume. */
+    /** Binds a claim on a node of a local cluster, each with its annotation for the size limit, and returns the volume. */
     private ResourceKey bindLocal(ResourceKey claim, String asked, String ofNode) {
         cluster.edit(
                 ResourceKey.clusterScoped(Resources.NODES, "n1"),
-                tree -> tree.withObject("/metadata/annotations").put(SizeLimit.KEY, ofNode));
+                tree -> tree.withObject("/metadata/annotations")
+                        .put(SizeLimit.KEY, ofNode)
+                        .put(SizeLimit.OPTIONAL, "true"));
         cluster.edit(claim, tree -> tree.withObject("/metadata/annotations").put(SizeLimit.KEY, asked));
         storageClass("standard", "\"provisioner\": \"local.troupe.dev\", \"allowVolumeExpansion\": true");
         await().untilAsserted(() ->
@@ -132,6 +134,22 @@ class VolumeProvisionerTest {
                 .hasSize(warnings)
                 .startsWith("spec.accessModes: a volume of the class \"standard\" is on one node, so all its pods must"
                         + " run there, in spite of ReadWriteMany");
+    }
+
+    @Test
+    void aClaimWaitsForANodeThatCanLimitItsSize() {
+        ResourceKey node = ResourceKey.clusterScoped(Resources.NODES, "n1");
+        cluster.edit(node, tree -> tree.withObject("/metadata/annotations").put(SizeLimit.KEY, "none"));
+        storageClass("standard", "\"provisioner\": \"local.troupe.dev\"");
+        ResourceKey claim = claim("standard", "");
+        await().untilAsserted(() -> assertThat(events.messages("ProvisioningFailed"))
+                .anyMatch(message -> message.contains("the node n1 cannot limit the size of a volume")));
+        assertThat(cluster.committed(Resources.PERSISTENT_VOLUMES)).isEmpty();
+
+        cluster.edit(node, tree -> tree.withObject("/metadata/annotations").put(SizeLimit.KEY, "file-system"));
+        await().untilAsserted(
+                        () -> assertThat(cluster.existing(claim).metadata().annotation(SizeLimit.KEY))
+                                .isEqualTo("file-system"));
     }
 
     @Test

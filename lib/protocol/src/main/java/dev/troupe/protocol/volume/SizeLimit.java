@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.TroupeAnnotations;
 import dev.troupe.api.view.ObjectMetaView;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.Words;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ public enum SizeLimit {
 
     /** An annotation on nodes and claims, and an attribute of volumes. */
     public static final String KEY = "local.troupe.dev/size-limit";
+
+    /** On the nodes of local clusters, which must work on any machine: if they cannot limit a volume, it is a plain directory. */
+    public static final String OPTIONAL = "local.troupe.dev/size-limit-optional";
 
     private final String text;
 
@@ -52,6 +56,17 @@ public enum SizeLimit {
      */
     public static Optional<SizeLimit> requested(String ofClaim, String ofClass) {
         return find(ofClaim).filter(limit -> limit == FILE_SYSTEM).or(() -> find(ofClass));
+    }
+
+    /** Whether a node takes only volumes that are to have no limit. Simulated nodes say nothing, and take all. */
+    public static boolean isLacking(StoredObject node) {
+        return node.metadata().annotation(KEY).equals(NONE.text)
+                && !node.metadata().annotation(OPTIONAL).equals("true");
+    }
+
+    /** Whether a new volume is to have a limit. */
+    public static boolean isRequired(String ofClaim, String ofClass) {
+        return requested(ofClaim, ofClass).orElse(FILE_SYSTEM) == FILE_SYSTEM;
     }
 
     /** A sentence if a claim asks for no limit, and its class does not. */

@@ -4,7 +4,9 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.placement.ClusterEvent;
 import dev.troupe.placement.NodeTable;
 import dev.troupe.placement.PodInfo;
+import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.PodClaims;
+import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
@@ -19,6 +21,8 @@ import java.util.Set;
 public final class VolumeBinding implements Filter {
     private static final List<String> OTHER_NODE = List.of("node(s) didn't match PersistentVolume's node affinity");
     private static final List<String> NO_VOLUME = List.of("node(s) didn't find available persistent volumes to bind");
+    private static final List<String> NO_LIMIT =
+            List.of("node(s) lacked loop devices or e2fsprogs to limit the size of a volume");
     private static final List<String> NO_SPACE = List.of("node(s) did not have enough free storage");
 
     private final String obstacle;
@@ -136,6 +140,12 @@ public final class VolumeBinding implements Filter {
         StorageClass storageClass = nodes.volumes().classOf(claim);
         if (storageClass == null || !storageClass.provisions() || !storageClass.allows(nodes.labels(place))) {
             return NO_VOLUME;
+        }
+        if (nodes.lacksSizeLimit(place)
+                && storageClass.provisioner().equals(LocalVolumes.DRIVER)
+                && SizeLimit.isRequired(
+                        claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit())) {
+            return NO_LIMIT;
         }
         boolean hasSpace = nodes.volumes()
                 .drivers()
