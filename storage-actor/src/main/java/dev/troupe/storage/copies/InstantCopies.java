@@ -1,5 +1,6 @@
 package dev.troupe.storage.copies;
 
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
@@ -8,6 +9,7 @@ import dev.troupe.storage.VolumeContents;
 import dev.troupe.storage.adapter.CopyPrograms;
 import dev.troupe.storage.adapter.CopyPrograms.Hold;
 import dev.troupe.storage.adapter.ImagePaths;
+import dev.troupe.storage.copies.plan.RunningImport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +24,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Copies volumes of this node as they are at one instant. */
+/**
+ * Copies volumes of this node as they are at one instant.
+ *
+ * @param podsOfNode lists the pods of this node
+ */
 record InstantCopies(
-        VolumeContents volumes, CopyPool pool, PodCommands commands, PauseBudget budget, InstantSource clock) {
+        VolumeContents volumes,
+        CopyPool pool,
+        PodCommands commands,
+        PauseBudget budget,
+        InstantSource clock,
+        Supplier<List<StoredObject>> podsOfNode) {
 
     private static final Logger LOG = LoggerFactory.getLogger(InstantCopies.class);
 
@@ -98,7 +110,7 @@ record InstantCopies(
 
     private Job check(Target target) throws IOException {
         VolumeCopy copy = target.copy();
-        volumes.requireReadable(copy);
+        requireReadable(copy);
         Path content = volumes.require(copy.sourceVolume(), copy.form());
         Path draft = target.folder().draft();
         ImagePaths.delete(draft);
@@ -111,6 +123,13 @@ record InstantCopies(
         }
         budget.require(copy);
         return new Job(copy, content, draft, shares ? Way.REFLINK : Way.COMPARISON);
+    }
+
+    private void requireReadable(VolumeCopy copy) throws IOException {
+        volumes.requireReadable(copy);
+        if (RunningImport.delays(copy, podsOfNode.get(), clock.instant())) {
+            throw new IOException("an import into the volume is running");
+        }
     }
 
     private void copyAhead(Job job, Optional<Path> earlier) throws IOException {
@@ -128,7 +147,7 @@ record InstantCopies(
     private Taken atOneInstant(List<Job> jobs, long newest) throws IOException {
         Map<Job, Path> inUse = new LinkedHashMap<>();
         for (Job job : jobs) {
-            volumes.requireReadable(job.copy());
+            requireReadable(job.copy());
             if (!volumes.require(job.copy().sourceVolume(), job.copy().form()).equals(job.content())) {
                 throw new IOException("the volume has just entered or left the pool");
             }

@@ -9,6 +9,7 @@ import dev.troupe.host.file.Reclaimer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeExchange;
@@ -59,6 +60,10 @@ public final class NodeCopies {
             ChangeFeed feed,
             InstantSource clock,
             Executor threads) {
+        List<StoredObject> pods() {
+            return feed.list(FeedFilter.of(Resources.PODS).onNode(name)).objects();
+        }
+
         List<VolumeCopy> copies() {
             return feed.list(FeedFilter.of(Resources.VOLUME_COPIES).onNode(name)).objects().stream()
                     .map(object -> new VolumeCopy(object.view()))
@@ -85,7 +90,8 @@ public final class NodeCopies {
         this.node = node;
         this.files = new CopyFiles(node.places(), node.pool());
         this.pauses = new PauseBudget(node.places().copies().resolve("pauses"), node.clock());
-        InstantCopies snapshots = new InstantCopies(node.volumes(), node.pool(), node.commands(), pauses, node.clock());
+        InstantCopies snapshots =
+                new InstantCopies(node.volumes(), node.pool(), node.commands(), pauses, node.clock(), node::pods);
         this.sender = new CopySender(node, files, new CopyOffers(node, files, snapshots));
         this.receiver = new CopyReceiver(node, files, snapshots, sender);
     }
