@@ -93,7 +93,8 @@ final class UnusedImages {
     }
 
     Optional<ImageFacts> nextOutdated(List<ImageFacts> images, Set<String> used) {
-        return garbage.nextOutdated(images, used, settings.images(), clock.instant());
+        return garbage.nextOutdated(
+                images.stream().filter(this::mayRemove).toList(), used, settings.images(), clock.instant());
     }
 
     /** The next of these images that a collection removes for space. Loaded images are left to the disk's budget. */
@@ -102,7 +103,14 @@ final class UnusedImages {
     }
 
     private List<ImageFacts> ofKind(Expendable kind, List<ImageFacts> images) {
-        return images.stream().filter(image -> kindOf(image) == kind).toList();
+        return images.stream()
+                .filter(image -> kindOf(image) == kind && mayRemove(image))
+                .toList();
+    }
+
+    /** In a runtime of the user's, an image that this node has not pulled may belong to another program. */
+    private boolean mayRemove(ImageFacts image) {
+        return !settings.isRuntimeShared() || pulled.wasPulled(image.id());
     }
 
     private Expendable kindOf(ImageFacts image) {

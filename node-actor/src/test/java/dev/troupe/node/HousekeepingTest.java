@@ -11,9 +11,7 @@ import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
 import dev.troupe.host.file.Reclaimer;
 import dev.troupe.node.adapter.simulated.Behaviour;
-import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.pod.PulledImages;
-import dev.troupe.node.port.ContainerConfig;
 import dev.troupe.node.port.ImageFacts;
 import dev.troupe.testkit.PodBuilder;
 import java.nio.file.Path;
@@ -29,32 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent whose images fill the disk. */
 class HousekeepingTest {
-    /** What the pod "filler" has written. It is more than 1% of any real disk. */
-    private static final long FILLER_BYTES = 1L << 50;
-
-    /** Each image takes a tenth of the disk. */
-    private static final Behaviour SMALL_DISK = new Behaviour() {
-        @Override
-        public boolean isPresent(String image) {
-            return false;
-        }
-
-        @Override
-        public long imageBytes(String image) {
-            return 100;
-        }
-
-        @Override
-        public long diskBytes() {
-            return 1000;
-        }
-
-        @Override
-        public Usage usage(ContainerConfig container) {
-            boolean isFiller = "filler".equals(container.labels().get(Labels.POD_NAME));
-            return new Usage(1, 1 << 20, isFiller ? FILLER_BYTES : 0);
-        }
-    };
+    private static final Behaviour SMALL_DISK = new SmallImageDisk();
 
     /** How often the agent checks the disks. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
@@ -76,6 +49,12 @@ class HousekeepingTest {
     @AfterEach
     void stop() {
         harness.close();
+    }
+
+    private void replaceAgent(String settings) {
+        harness.close();
+        harness = new AgentHarness(folder.resolve("other"), SMALL_DISK, settings);
+        await().until(harness.ready::isDone);
     }
 
     private void pull(int first, int last) {
@@ -273,6 +252,17 @@ class HousekeepingTest {
     }
 
     @Test
+    void aSharedRuntimeKeepsTheImagesThatTheNodeHasNotPulled() throws Exception {
+        replaceAgent("shared-runtime = true");
+        load(1);
+        pull(2, 2);
+        List<List<String>> left = imagesWhenSnapshotsGo();
+        harness.reserveBytes.set(FULL);
+        harness.passTimeUntil(Duration.ofMinutes(6), POLL_INTERVAL, () -> !left.isEmpty());
+        assertThat(images()).containsExactly(name(1));
+    }
+
+    @Test
     void inAShortageEvenYoungImagesGoBeforeSnapshots() throws Exception {
         List<List<String>> left = imagesWhenSnapshotsGo();
         pull(1, 9);
@@ -283,9 +273,7 @@ class HousekeepingTest {
 
     @Test
     void whileTheRuntimeIsDownSnapshotsStayAndReclaimableDataGoes() throws Exception {
-        harness.close();
-        harness = new AgentHarness(folder.resolve("short"), SMALL_DISK, "eviction-hard.nodefs.available = 99%");
-        await().until(harness.ready::isDone);
+        replaceAgent("eviction-hard.nodefs.available = 99%");
         harness.runtime.breakDown("it hangs");
         harness.settle();
         AtomicInteger attempts = new AtomicInteger();

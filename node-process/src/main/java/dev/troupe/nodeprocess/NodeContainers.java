@@ -20,6 +20,7 @@ import dev.troupe.node.adapter.UserRuntime;
 import dev.troupe.node.adapter.UserRuntimeImages;
 import dev.troupe.node.adapter.UserRuntimeRecord;
 import dev.troupe.node.plan.config.CgroupNames;
+import dev.troupe.node.plan.eviction.StorageSettings;
 import dev.troupe.nodeprocess.network.PluginWiring;
 import dev.troupe.nodeprocess.network.PodNetworking;
 import dev.troupe.nodeprocess.settings.NodeConfig;
@@ -98,7 +99,7 @@ record NodeContainers(
         return new NodeContainers(
                 found.connect(network.proxy().hostPorts(), network.policies().barrier(), plugins),
                 network,
-                agent,
+                agent.withValue(StorageSettings.SHARED_RUNTIME, ConfigValueFactory.fromAnyRef(true)),
                 images,
                 images,
                 new ImageSharingSetup(SharingSettings.from(config), Optional.empty()),

@@ -10,6 +10,7 @@ import java.time.Duration;
  * @param memory how much memory must be free, otherwise pods are evicted
  * @param pids the same for process ids
  * @param maxReportedImages how many images the Node object lists, the largest
+ * @param isRuntimeShared whether other programs may have images in the runtime, which look like loaded ones
  * @param pressureTransition how long the node reports pressure after a shortage was last seen
  */
 public record StorageSettings(
@@ -19,7 +20,10 @@ public record StorageSettings(
         DiskThresholds.Least pids,
         int maxReportedImages,
         Duration pressureTransition,
-        SoftEviction soft) {
+        SoftEviction soft,
+        boolean isRuntimeShared) {
+    /** Not a setting of users: the node adds it for a runtime that it has not started. */
+    public static final String SHARED_RUNTIME = "shared-runtime";
 
     /** The share of a file system that stays free above the thresholds. */
     private static final long MARGIN_PERCENT = 2;
@@ -40,7 +44,8 @@ public record StorageSettings(
                 DiskThresholds.Least.parse(node.getString("eviction-hard.pid.available")),
                 node.getInt("node-status-max-images"),
                 node.getDuration("eviction-pressure-transition-period"),
-                SoftEviction.of(node));
+                SoftEviction.of(node),
+                node.hasPath(SHARED_RUNTIME));
     }
 
     /** The bytes that Troupe's own data leaves free on a disk of this size, so that it causes neither an eviction nor a collection of images. */
