@@ -2,7 +2,9 @@ package dev.troupe.dns;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.xbill.DNS.AAAARecord;
@@ -11,6 +13,7 @@ import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.Resolver;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 
@@ -19,22 +22,39 @@ final class LocalResolver extends SimpleResolver {
     /** The address of systemd-resolved in resolv.conf. */
     static final String RESOLVED = "127.0.0.53";
 
-    private static final Set<String> ALL_OF_RESOLVED = Set.of(RESOLVED, "127.0.0.54");
+    /** Its second address, at which it passes queries on almost unchanged. */
+    static final String RESOLVED_PROXY = "127.0.0.54";
+
+    private static final Set<String> ALL_OF_RESOLVED = Set.of(RESOLVED, RESOLVED_PROXY);
 
     /** Debian, Ubuntu and cloud-init give it to the machine's name in /etc/hosts, which dnsmasq serves too. */
     private static final InetAddress OF_HOSTNAME = InetAddress.ofLiteral("127.0.1.1");
 
     private final boolean resolved;
+    private final Optional<Resolver> upstream;
 
     LocalResolver(InetSocketAddress address) {
+        this(address, Optional.empty());
+    }
+
+    /** @param upstream answers in the place of NXDOMAIN, because the public DNS may have the name too */
+    LocalResolver(InetSocketAddress address, Optional<Resolver> upstream) {
         super(address);
+        this.upstream = upstream;
         resolved = ALL_OF_RESOLVED.contains(address.getAddress().getHostAddress());
     }
 
     @Override
     public CompletionStage<Message> sendAsync(Message query, Executor executor) {
         return super.sendAsync(query, executor)
-                .thenApply(said -> isForTheMachine(said) ? DnsAnswers.plain(query, Rcode.NXDOMAIN) : said);
+                .thenCompose(said ->
+                        isForTheMachine(said) ? forPods(query, executor) : CompletableFuture.completedFuture(said));
+    }
+
+    private CompletionStage<Message> forPods(Message query, Executor executor) {
+        return upstream.isPresent()
+                ? upstream.get().sendAsync(query, executor)
+                : CompletableFuture.completedFuture(DnsAnswers.plain(query, Rcode.NXDOMAIN));
     }
 
     /**

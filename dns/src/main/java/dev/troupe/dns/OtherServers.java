@@ -3,14 +3,19 @@ package dev.troupe.dns;
 import dev.troupe.api.Failures;
 import dev.troupe.api.IpAddress;
 import dev.troupe.host.network.ResolvConf;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.Resolver;
@@ -20,6 +25,10 @@ import org.xbill.DNS.SimpleResolver;
 final class OtherServers implements Supplier<List<Resolver>> {
     private static final Logger LOG = LoggerFactory.getLogger(OtherServers.class);
     private static final int PORT = 53;
+
+    /** {@link LocalResolver#RESOLVED_PROXY} and its port, as the kernel lists them on little-endian machines. */
+    private static final String PROXY_SOCKET = ": 3600007F:0035 ";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -30,10 +39,12 @@ final class OtherServers implements Supplier<List<Resolver>> {
 
     private final Path resolvConf;
     private final Path behindResolved;
+    private final Path udpSockets;
     private final IpAddress own;
     private final boolean ofTheMachine;
     private final LongSupplier nanoClock;
     private List<String> addresses = List.of();
+    private List<String> upstreamAddresses = List.of();
     private List<Resolver> servers = List.of();
     private long refreshedNanos;
     private boolean refreshed;
@@ -43,13 +54,23 @@ final class OtherServers implements Supplier<List<Resolver>> {
      * @param ofTheMachine whether this process reaches servers at the machine's loopback addresses
      */
     OtherServers(Path resolvConf, String own, boolean ofTheMachine, LongSupplier nanoClock) {
-        this(resolvConf, ResolvConf.BEHIND_RESOLVED, own, ofTheMachine, nanoClock);
+        this(resolvConf, ResolvConf.BEHIND_RESOLVED, Path.of("/proc/net/udp"), own, ofTheMachine, nanoClock);
     }
 
-    /** @param behindResolved lists the upstream servers of systemd-resolved */
-    OtherServers(Path resolvConf, Path behindResolved, String own, boolean ofTheMachine, LongSupplier nanoClock) {
+    /**
+     * @param behindResolved lists the upstream servers of systemd-resolved
+     * @param udpSockets lists the sockets that this process can reach at loopback addresses
+     */
+    OtherServers(
+            Path resolvConf,
+            Path behindResolved,
+            Path udpSockets,
+            String own,
+            boolean ofTheMachine,
+            LongSupplier nanoClock) {
         this.resolvConf = resolvConf;
         this.behindResolved = behindResolved;
+        this.udpSockets = udpSockets;
         this.own = IpAddress.parse(own);
         this.ofTheMachine = ofTheMachine;
         this.nanoClock = nanoClock;
@@ -75,33 +96,60 @@ final class OtherServers implements Supplier<List<Resolver>> {
     }
 
     /**
-     * systemd-resolved hides names of the public DNS behind those of /etc/hosts, so its upstream servers take its place.
+     * systemd-resolved is asked at its second address, which keeps its DNS over TLS and its routing of domains. Before systemd 250
+     * there is none, and the upstream servers take its place: such a version does not tell which answers are from /etc/hosts.
      * It stays if it lists none, as when they have another port than 53.
      */
-    private List<String> pastResolved(String server) {
-        List<String> upstream = server.equals(LocalResolver.RESOLVED)
-                ? ResolvConf.read(behindResolved).servers()
-                : List.of();
+    private List<String> pastResolved(String server, boolean hasProxy, List<String> upstream) {
+        if (!server.equals(LocalResolver.RESOLVED)) {
+            return List.of(server);
+        }
+        if (hasProxy) {
+            return List.of(LocalResolver.RESOLVED_PROXY);
+        }
         return upstream.isEmpty() ? List.of(server) : upstream;
+    }
+
+    private boolean hasResolvedProxy() {
+        try (Stream<String> sockets = Files.lines(udpSockets)) {
+            return sockets.anyMatch(socket -> socket.contains(PROXY_SOCKET));
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("cannot read {}", udpSockets, e);
+            return false;
+        }
+    }
+
+    /** The server for names that systemd-resolved hides behind those of /etc/hosts, such as the machine's own public name. */
+    private Optional<Resolver> forHiddenNames(List<String> upstream) {
+        return upstream.stream()
+                .flatMap(server -> IpAddress.read(server).stream())
+                .filter(server -> !server.equals(own) && !server.toInetAddress().isLoopbackAddress())
+                .findFirst()
+                .map(server -> at(new InetSocketAddress(server.toInetAddress(), PORT), false));
     }
 
     private void refresh() {
         ResolvConf found = ofTheMachine ? ResolvConf.read(resolvConf) : ResolvConf.readForOthers(resolvConf);
+        boolean namesResolved = found.servers().contains(LocalResolver.RESOLVED);
+        boolean hasProxy = namesResolved && hasResolvedProxy();
+        List<String> upstream = namesResolved ? ResolvConf.read(behindResolved).servers() : List.of();
         List<String> told = found.servers().stream()
-                .flatMap(server -> pastResolved(server).stream())
+                .flatMap(server -> pastResolved(server, hasProxy, upstream).stream())
                 .distinct()
                 .filter(server -> IpAddress.read(server).filter(own::equals).isEmpty())
                 .toList();
-        if (refreshed && told.equals(addresses)) {
+        if (refreshed && told.equals(addresses) && upstream.equals(upstreamAddresses)) {
             return;
         }
         addresses = told;
+        upstreamAddresses = upstream;
         List<Resolver> reached = new ArrayList<>();
         for (String address : told) {
             try {
                 InetSocketAddress at = new InetSocketAddress(InetAddress.ofLiteral(address), PORT);
-                SimpleResolver server =
-                        at.getAddress().isLoopbackAddress() ? new LocalResolver(at) : new SimpleResolver(at);
+                SimpleResolver server = at.getAddress().isLoopbackAddress()
+                        ? new LocalResolver(at, forHiddenNames(upstream))
+                        : new SimpleResolver(at);
                 server.setTimeout(TIMEOUT);
                 reached.add(server);
             } catch (IllegalArgumentException e) {

@@ -286,7 +286,14 @@ class ClusterDnsTest {
         Path file =
                 Files.writeString(directory.resolve("resolv.conf"), "nameserver 127.0.0.53\nnameserver\t192.0.2.1\n");
         AtomicLong nanos = new AtomicLong();
-        assertThat(new OtherServers(file, directory.resolve("none"), "10.96.0.10", true, nanos::get).get())
+        assertThat(new OtherServers(
+                                file,
+                                directory.resolve("none"),
+                                directory.resolve("none"),
+                                "10.96.0.10",
+                                true,
+                                nanos::get)
+                        .get())
                 .hasSize(2);
         OtherServers others = new OtherServers(file, "10.96.0.10", false, nanos::get);
         assertThat(others.get()).as("reached from a namespace").hasSize(1);

@@ -157,7 +157,7 @@ class DnsForwarderTest {
             throws IOException {
         Path file = Files.writeString(folder.resolve("own"), own.replaceAll("(\\S+)", "nameserver $1\n"));
         Path upstream = Files.writeString(folder.resolve("behind"), behind.replaceAll("(\\S+)", "nameserver $1\n"));
-        assertThat(new OtherServers(file, upstream, "10.96.0.10", true, nanos::get).get())
+        assertThat(new OtherServers(file, upstream, folder.resolve("no-sockets"), "10.96.0.10", true, nanos::get).get())
                 .map(server -> (server instanceof LocalResolver ? "local:" : "")
                         + ((SimpleResolver) server).getAddress().getAddress().getHostAddress())
                 .containsExactly(expected.split(" "));
@@ -212,5 +212,16 @@ class DnsForwarderTest {
         });
         List.of("a.", "b.", "a.", "c.", "a.", "b.").forEach(name -> caching.ask(query(name, Type.NULL)));
         assertThat(asked).containsExactly("a.", "b.", "c.", "b.");
+    }
+
+    @Test
+    void resolvedIsAskedWhereItHasItsSecondAddress(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("own"), "nameserver 127.0.0.53\n");
+        Path upstream = Files.writeString(folder.resolve("behind"), "nameserver 192.0.2.1\n");
+        Path sockets = Files.writeString(folder.resolve("udp"), " 1203: 3600007F:0035 00000000:0000 07\n");
+        assertThat(new OtherServers(file, upstream, sockets, "10.96.0.10", true, nanos::get).get())
+                .map(server ->
+                        ((SimpleResolver) server).getAddress().getAddress().getHostAddress())
+                .containsExactly("127.0.0.54");
     }
 }
