@@ -6,6 +6,7 @@ import dev.troupe.host.libc.Libc;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.port.Mounts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,9 +38,22 @@ public final class LinuxMounts implements Mounts {
         int result = Libc.mount("tmpfs", target, "tmpfs", flags, size.isEmpty() ? "noswap" : size + ",noswap");
         if (result == -Libc.EINVAL) {
             // Linux has this option since 6.4.
-            result = Libc.mount("tmpfs", target, "tmpfs", flags, size);
+            result = purpose == Purpose.CONTENT && needsRamfs(Path.of("/"))
+                    ? Libc.mount("ramfs", target, "ramfs", flags, "mode=1777")
+                    : Libc.mount("tmpfs", target, "tmpfs", flags, size);
         }
         Libc.check(result, "mount tmpfs on " + target);
+    }
+
+    /**
+     * Whether Secrets need a ramfs, which is never swapped. It has no labels, so containers could not read it under SELinux.
+     *
+     * @param root of the machine's files
+     */
+    static boolean needsRamfs(Path root) throws IOException {
+        Path swaps = root.resolve("proc/swaps");
+        boolean hasSwap = Files.exists(swaps) && Files.readAllLines(swaps).size() > 1; // the first line is a header
+        return hasSwap && !Files.exists(root.resolve("sys/fs/selinux/enforce"));
     }
 
     @Override
