@@ -164,6 +164,21 @@ class ITDirectIo {
     }
 
     @Test
+    void aReleasedDeviceLosesItsLimitOfRequests() throws IOException {
+        start("ext4", 512, VolumeForm.FILE_SYSTEM, false);
+        stopMachine();
+        replaceDisk(4096);
+        nodes.mount("n1", "a");
+        assertThat(maxRequestKib(volumeFile())).isEqualTo(4);
+        Path device = Path.of("/sys/block")
+                .resolve(images.device(volumeFile()).orElseThrow().getFileName());
+
+        stopMachine();
+
+        assertThat(number(device.resolve("queue/max_sectors_kb"))).isGreaterThan(4);
+    }
+
+    @Test
     void aVolumeOnXfsKeepsDirectIoAfterASnapshot() throws IOException {
         start("xfs", 512, VolumeForm.FILE_SYSTEM, false);
         String source = "{'source': {'nodeName': 'n1', 'volumeName': 'pv'}}";

@@ -117,15 +117,20 @@ public final class LinuxMounts implements Mounts {
 
     @Override
     public void unmount(Path target) throws IOException {
+        boolean hasLoopDevice = false;
         for (MountPoint mount : MountPoint.below(target)) {
             if (mount.isNetwork() && mount.path().equals(target)) {
                 unmountNetwork(mount.source(), target);
                 return;
             }
+            hasLoopDevice |= mount.source().startsWith("/dev/loop");
         }
         int result = Libc.umount2(target, MNT_DETACH | UMOUNT_NOFOLLOW);
         if (result != -Libc.EINVAL && result != -Libc.ENOENT) { // these mean that it is not mounted (any more)
             Libc.check(result, "unmount " + target);
+        }
+        if (hasLoopDevice) {
+            WholeWrites.restoreFreeDevices();
         }
     }
 

@@ -58,6 +58,7 @@ final class LoopDevices {
 
     static void detach(Path image) throws IOException {
         forEachOf(image, LoopDevice::detach);
+        WholeWrites.restoreFreeDevices();
     }
 
     static void forEachOf(Path image, Visitor visitor) throws IOException {
@@ -78,6 +79,7 @@ final class LoopDevices {
                 device.detach();
             }
         });
+        WholeWrites.restoreFreeDevices();
     }
 
     private static boolean isBelow(LoopDevice device, List<Path> roots, Path folder) throws IOException {
