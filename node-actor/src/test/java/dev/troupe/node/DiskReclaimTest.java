@@ -33,7 +33,7 @@ final class DiskReclaimTest {
     private final AgentHarness harness;
 
     DiskReclaimTest(@TempDir Path folder) {
-        harness = new AgentHarness(folder, HousekeepingTest.SMALL_DISK);
+        harness = new AgentHarness(folder, new SmallImageDisk());
         await().until(harness.ready::isDone);
     }
 
