@@ -16,9 +16,14 @@ if dpkg-query -S "$target/troupe" >/dev/null 2>&1 || rpm -qf "$target/troupe" >/
   die "a package has installed Troupe here; upgrade it with a package"
 fi
 
-if ls "$target"/cli-0.1.0*.jar >/dev/null 2>&1 && systemctl is-active --quiet troupe 2>/dev/null; then
-  die "Troupe 0.1.0 runs here. A rolling upgrade from it goes through 0.2.0 or 0.3.0. You can also stop all nodes first."
-fi
+# The oldest release that may run beside this one. PackageScriptsTest ties it to the program.
+oldest=0.4.0
+for jar in "$target"/cli-[0-9]*.jar; do
+  [ -e "$jar" ] || continue
+  if ! { echo "cli-$oldest" && basename "$jar" .jar; } | sort -CV && systemctl is-active --quiet troupe 2>/dev/null; then
+    die "A Troupe older than $oldest runs here. Stop all nodes and start them with the new version, or upgrade node by node to $oldest first."
+  fi
+done
 
 rm -rf "$target.new"
 # The JVM's cache is valid only for jars with their original times.

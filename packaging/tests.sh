@@ -1,9 +1,10 @@
 # shellcheck shell=bash
 # The commands test, lint and check-web-page. checkout.sh reads this file.
 
-# The commits from which the upgrade tests start.
-last_release=c6a1c347e96a02a4853250ea02db5b659534bb2f
+# The commits from which the upgrade tests start: node by node, with all nodes stopped, and to be refused.
+last_release=9c8b045f1383325219fb9a9fb6dc4ab9d389aa30
 older_release=2583d08179a7264be8ccac24bb85365c67eeeb63
+refused_release=c6a1c347e96a02a4853250ea02db5b659534bb2f
 
 lint_programs='shellcheck shellcheck ShellCheck
 shfmt shfmt shfmt'
@@ -134,6 +135,7 @@ run_lint() {
 
 build_last_release() { build_release last-release "$last_release"; }
 build_older_release() { build_release older-release "$older_release"; }
+build_refused_release() { build_release refused-release "$refused_release"; }
 
 # build_release NAME COMMIT: builds a release once on each machine, and links it under the name that its upgrade test knows.
 build_release() {

@@ -30,10 +30,15 @@ client libraries of Kubernetes. "troupe up" creates a cluster on this machine;
 cp -al %{tree}/. %{buildroot}
 
 %pre
-if ls /usr/lib/troupe/cli-0.1.0*.jar >/dev/null 2>&1 && systemctl is-active --quiet troupe 2>/dev/null; then
-  echo "Troupe 0.1.0 runs here. A rolling upgrade from it goes through 0.2.0 or 0.3.0. You can also stop all nodes first." >&2
-  exit 1
-fi
+# The oldest release that may run beside this one. PackageScriptsTest ties it to the program.
+oldest=0.4.0
+for jar in /usr/lib/troupe/cli-[0-9]*.jar; do
+  [ -e "$jar" ] || continue
+  if ! { echo "cli-$oldest" && basename "$jar" .jar; } | sort -CV && systemctl is-active --quiet troupe 2>/dev/null; then
+    echo "A Troupe older than $oldest runs here. Stop all nodes and start them with the new version, or upgrade node by node to $oldest first." >&2
+    exit 1
+  fi
+done
 
 %post
 systemd-sysusers troupe.conf

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Prints the version of a build of this checkout: the version in pom.xml, then the time in UTC and the hash of the commit,
-# as 0.2.0+20261229235031.g9246e007. The time makes versions rise for dpkg and rpm, also in a shallow clone.
+# as 1.2.3+20261229235031.g9246e007. The time makes versions rise for dpkg and rpm, also in a shallow clone.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$root/pom.xml")

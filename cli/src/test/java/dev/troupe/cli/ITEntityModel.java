@@ -9,7 +9,6 @@ import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.cli.released.JournalFolder;
-import dev.troupe.engine.UpgradeGate;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.protocol.history.ClusterHistory;
@@ -109,7 +108,6 @@ class ITEntityModel {
                 system,
                 Kinds.builtIn(),
                 Map.of(),
-                UpgradeGate.OPEN,
                 Map.of(),
                 () -> {
                     throw new IllegalStateException("these kinds have no controllers");

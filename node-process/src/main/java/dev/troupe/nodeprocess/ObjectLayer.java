@@ -24,7 +24,6 @@ import dev.troupe.controllermanager.KindRegistry;
 import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.controllermanager.SingletonTable;
 import dev.troupe.engine.ResourceStrategy;
-import dev.troupe.engine.UpgradeGate;
 import dev.troupe.nodeprocess.network.ServiceProxyWiring;
 import dev.troupe.nodeprocess.settings.FollowedNetwork;
 import dev.troupe.nodeprocess.settings.NodeConfig;
@@ -127,7 +126,6 @@ public record ObjectLayer(
                 system,
                 kinds,
                 strategiesOf(config, feed, context, access),
-                UpgradeGate.of(feed),
                 controllersOf(system, kinds, metrics, adapters, podSigner(config, access)),
                 context::join,
                 persistence.journal(),

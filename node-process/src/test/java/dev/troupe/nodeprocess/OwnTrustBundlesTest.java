@@ -11,7 +11,6 @@ import dev.troupe.certificates.pod.TrustBundlePublisher;
 import dev.troupe.pki.CertificateAuthority;
 import dev.troupe.pki.Pem;
 import dev.troupe.protocol.join.CaRotationKeys;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
@@ -45,16 +44,15 @@ class OwnTrustBundlesTest {
     }
 
     @Test
-    void nothingAppearsWhileANodeIsOlder() throws Exception {
-        cluster.node("old", "TroupeClusterVersion5");
-        cluster.startPublisher();
+    void signsWhenTheBundlesArePublished() throws Exception {
+        cluster.node("away", "TroupeClusterVersion5");
         ResourceKey request = cluster.request(pod);
         assertThat(objects.committed(Resources.CLUSTER_TRUST_BUNDLES)).isEmpty();
         assertThat(objects.committed(Resources.SECRETS)).isEmpty();
         assertThat(cluster.events.messages("CaUnusable"))
                 .anyMatch(message -> message.endsWith("it is not published yet"));
 
-        cluster.node("old", ClusterVersion.NODE_FEATURES.getLast());
+        cluster.startPublisher();
         cluster.certificate(request).verify(cluster.bundle(PODS).getFirst().getPublicKey());
         assertThat(objects.committed(Resources.CLUSTER_TRUST_BUNDLES))
                 .hasSize(2)

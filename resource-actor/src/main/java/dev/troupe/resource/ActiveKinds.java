@@ -5,7 +5,6 @@ import dev.troupe.api.Kinds;
 import dev.troupe.engine.CustomStrategy;
 import dev.troupe.engine.ObjectEngine;
 import dev.troupe.engine.ResourceStrategy;
-import dev.troupe.engine.UpgradeGate;
 import dev.troupe.protocol.controller.Controller;
 import java.util.Map;
 import java.util.UUID;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class ActiveKinds {
     private final Kinds kinds;
     private final Map<String, ResourceStrategy> rules;
-    private final UpgradeGate gate;
     private final Map<String, Controller> controllers;
     private final Supplier<Controller.Context> controllerContext;
     private final Map<String, ActiveKind> created = new ConcurrentHashMap<>();
@@ -25,12 +23,10 @@ final class ActiveKinds {
     ActiveKinds(
             Kinds kinds,
             Map<String, ResourceStrategy> rules,
-            UpgradeGate gate,
             Map<String, Controller> controllers,
             Supplier<Controller.Context> controllerContext) {
         this.kinds = kinds;
         this.rules = rules;
-        this.gate = gate;
         this.controllers = controllers;
         this.controllerContext = controllerContext;
     }
@@ -58,7 +54,7 @@ final class ActiveKinds {
                 ? new CustomStrategy(definition)
                 : rules.getOrDefault(resource, ResourceStrategy.PASSIVE);
         ObjectEngine engine = new ObjectEngine(
-                definition, strategy, gate, () -> UUID.randomUUID().toString());
+                definition, strategy, () -> UUID.randomUUID().toString());
         return new ActiveKind(definition, engine, controllers.get(resource), controllerContext);
     }
 }

@@ -5,7 +5,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.engine.ResourceStrategy;
-import dev.troupe.engine.UpgradeGate;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.node.NodeLease;
@@ -74,7 +73,6 @@ public final class ObjectSharding implements ObjectClient {
      * Starts the shard regions.
      *
      * @param rules the strategies of the kinds, by resource; absent for passive kinds
-     * @param gate holds back the fields that older nodes do not understand
      * @param controllers the controllers of active kinds, by resource
      * @param controllerContext the dependencies of controllers, requested when the first one starts
      * @param revision the highest that this node knows to be stored
@@ -85,7 +83,6 @@ public final class ObjectSharding implements ObjectClient {
             ActorSystem<?> system,
             Kinds kinds,
             Map<String, ResourceStrategy> rules,
-            UpgradeGate gate,
             Map<String, Controller> controllers,
             Supplier<Controller.Context> controllerContext,
             EntityJournal journal,
@@ -93,7 +90,7 @@ public final class ObjectSharding implements ObjectClient {
             NodeLease lease,
             BooleanSupplier gathers,
             InstantSource clock) {
-        ActiveKinds active = new ActiveKinds(kinds, rules, gate, controllers, controllerContext);
+        ActiveKinds active = new ActiveKinds(kinds, rules, controllers, controllerContext);
         ObjectSharding objects = new ObjectSharding(system, active, journal, revision, lease, clock);
         for (Region region : Region.values()) {
             objects.regions.put(region, objects.init(region, gathers));

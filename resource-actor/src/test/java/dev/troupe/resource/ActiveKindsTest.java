@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
 import dev.troupe.customresource.CustomDefinition;
-import dev.troupe.engine.UpgradeGate;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -15,7 +14,7 @@ class ActiveKindsTest {
     @Test
     void forgetsADeletedKindThatNobodyAsksFor() {
         Kinds kinds = Kinds.ofCluster();
-        ActiveKinds active = new ActiveKinds(kinds, Map.of(), UpgradeGate.OPEN, Map.of(), () -> {
+        ActiveKinds active = new ActiveKinds(kinds, Map.of(), Map.of(), () -> {
             throw new AssertionError("no kind has a controller");
         });
         for (String group : List.of("old.test", "new.test")) {

@@ -124,7 +124,6 @@ public final class AdmissionChain implements ObjectClient {
         }
         steps.addAll(List.of(
                 new NamespaceLifecycle(entities, feed, kinds),
-                new NewerKinds(feed),
                 new ServiceCidrAdmission(),
                 new ClusterNetworkAdmission(feed, written),
                 new ServiceAccountAdmission(entities, feed, written),

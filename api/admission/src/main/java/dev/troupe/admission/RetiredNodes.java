@@ -1,5 +1,6 @@
 package dev.troupe.admission;
 
+import dev.troupe.protocol.node.OldestRelease;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -9,11 +10,11 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 
-/** Keeps a worker of Troupe 0.1.0 from becoming Ready, because it would ignore much of what this version asks of a node. */
+/** Keeps a worker older than the {@link OldestRelease} from becoming Ready, because it would ignore much of what this version asks of a node. */
 final class RetiredNodes {
     private RetiredNodes() {}
 
-    /** Refuses a write in which a node of 0.1.0 reports that it is Ready. */
+    /** Refuses a write in which such a node reports that it is Ready. */
     static void check(ResourceKey key, ObjectNode written, ChangeFeed feed) {
         if (!NodeView.of(written).status().isReady()) {
             return;
@@ -23,8 +24,8 @@ final class RetiredNodes {
         if (ClusterVersion.isRetired(NodeView.of(MergePatch.apply(stored, written)))) {
             throw NodeRestriction.refused(
                     key,
-                    "this node runs Troupe 0.1.0; stop it, and install the cluster's version. "
-                            + ClusterVersion.WAY_FROM_RETIRED);
+                    "this node runs " + OldestRelease.OLDER + "; stop it, and install the cluster's version. "
+ + OldestRelease.WAY);
         }
     }
 }

@@ -14,7 +14,6 @@ import dev.troupe.protocol.metrics.ContainerUsage;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceUsage;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import java.net.http.HttpClient;
@@ -107,15 +106,9 @@ final class MetricsTest {
     }
 
     @Test
-    void registersTheStableVersionWhenAllNodesKnowIt() {
-        ResourceKey node = ResourceKey.clusterScoped(Resources.NODES, ServerFixture.NODE);
-        server.cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
+    void registersBothVersions() {
         server.followApiServices();
-        await().until(() -> isRegistered("v1beta1.metrics.k8s.io") && isRegistered("v2.autoscaling"));
-        assertThat(isRegistered("v1.metrics.k8s.io")).isFalse();
-        server.cluster.edit(
-                node, tree -> ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add));
-        await().atMost(Duration.ofMinutes(1)).until(() -> isRegistered("v1.metrics.k8s.io"));
+        await().until(() -> isRegistered("v1beta1.metrics.k8s.io") && isRegistered("v1.metrics.k8s.io"));
     }
 
     private boolean isRegistered(String name) {

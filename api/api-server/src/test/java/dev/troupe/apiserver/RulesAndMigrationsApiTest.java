@@ -10,7 +10,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.codec.YamlDocuments;
-import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.ManualClock;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -216,19 +215,10 @@ final class RulesAndMigrationsApiTest {
     }
 
     @Test
-    void theApiServiceOfMigrationsWaitsForOlderNodes() {
-        ResourceKey node = server.cluster.create(Builders.node("old")).key();
-        server.cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
+    void migrationsHaveAnApiService() {
         server.followApiServices();
         ResourceKey migrations = ResourceKey.clusterScoped(Resources.API_SERVICES, "v1.storagemigration.k8s.io");
-        ResourceKey later = ResourceKey.clusterScoped(Resources.API_SERVICES, "v2.autoscaling");
-        await().until(() -> server.cluster.find(later).isPresent());
-        assertThat(server.cluster.find(migrations)).isEmpty();
-        server.cluster.erase(node);
-        await().until(() -> {
-            clock.advance(Duration.ofSeconds(1));
-            return server.cluster.find(migrations).isPresent();
-        });
+        await().until(() -> server.cluster.find(migrations).isPresent());
     }
 
     @Test

@@ -39,12 +39,12 @@ class VolumeCopyMetricsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"True,6,1", "False,6,0", "True,5,0"})
-    void aPoolFailsWhileANodeThatStillReportsSaysSo(String status, int version, int value) throws Exception {
+    @CsvSource({"True,1", "False,0"})
+    void aPoolFailsWhileItsNodeSaysSo(String status, int value) throws Exception {
         try (ServerFixture server = new ServerFixture()) {
             server.cluster.put(ResourceKey.clusterScoped(Resources.NODES, "n2"), WrittenHistory.yaml("""
-                    {status: {declaredFeatures: [TroupeClusterVersion%d], conditions: [{type: VolumePoolFailed, status: '%s'}]}}""".formatted(
-                            version, status)));
+                    {status: {conditions: [{type: VolumePoolFailed, status: '%s'}]}}""".formatted(
+                            status)));
             assertThat(server.get("/metrics").body()).contains("troupe_volume_pool_failed{node=\"n2\"} " + value);
         }
     }

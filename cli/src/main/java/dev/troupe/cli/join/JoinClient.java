@@ -1,5 +1,7 @@
 package dev.troupe.cli.join;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -13,7 +15,6 @@ import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
-import dev.troupe.protocol.node.ClusterVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -33,6 +34,8 @@ final class JoinClient {
 
     /** The answers of a cluster that starts or is busy. A repeated request gets the same subnet. */
     private static final Set<Integer> LATER = Set.of(429, 503, 504);
+
+    private static final Pattern KUBERNETES_MINOR = Pattern.compile("\"minor\"\\s*:\\s*\"(\\d{1,9})");
 
     private final ServerAddress server;
     private final BootstrapToken token;
@@ -113,7 +116,11 @@ final class JoinClient {
                 .responseTimeout(TIMEOUT);
         try (RestClient anonymous = builder.build();
                 RestClient client = builder.bearerToken(token.text()).build()) {
-            refuseRetired(anonymous.get("/readyz?verbose").sendInterruptibly().text());
+            RestResponse version = anonymous.get("/version").sendInterruptibly();
+            if (LATER.contains(version.status())) {
+                return version;
+            }
+            refuseRetired(version.text());
             return client.post(JoinRequest.PATH)
                     .body(RestRequest.JSON, request.toJson())
                     .sendInterruptibly();
@@ -130,15 +137,12 @@ final class JoinClient {
         }
     }
 
-    /**
-     * A cluster does not tell its version to a machine that has not joined. But everybody may read the names of its checks, and each version
-     * since 0.2.0 has one for VolumeOperations.
-     */
-    private void refuseRetired(String checks) throws RetiredCluster {
-        if (checks.contains("[+]ping ok") && !checks.contains("]volume-operations ")) {
-            throw new RetiredCluster("the cluster at " + server
-                    + " runs Troupe 0.1.0, or is no Troupe cluster; upgrade it before this machine joins. "
-                    + ClusterVersion.WAY_FROM_RETIRED);
+    /** A cluster does not tell its version to a machine that has not joined, but everybody may read which Kubernetes it reports. */
+    private void refuseRetired(String version) throws RetiredCluster {
+        Matcher minor = KUBERNETES_MINOR.matcher(version);
+        if (minor.find() && Integer.parseInt(minor.group(1)) < OldestRelease.KUBERNETES_MINOR) {
+            throw new RetiredCluster("the cluster at " + server + " runs " + OldestRelease.OLDER
+                    + ", or is no Troupe cluster; upgrade it before this machine joins. " + OldestRelease.WAY);
         }
     }
 

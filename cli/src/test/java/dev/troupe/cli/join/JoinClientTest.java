@@ -40,32 +40,33 @@ class JoinClientTest {
                 ApiException.tooManyRequests("too many", 1),
                 ApiException.badRequest("the final answer")));
 
-        assertThatThrownBy(() -> join("[+]ping ok\n[-]volume-operations failed: reason withheld\n"))
+        assertThatThrownBy(() -> join(37))
                 .hasMessageContaining("the final answer");
     }
 
     @Test
-    void aClusterOf010IsNotAsked() {
+    void aRetiredClusterIsNotAsked() {
         answers.add(ApiException.badRequest("the request has arrived"));
 
-        assertThatThrownBy(() -> join("[+]ping ok\n[+]event-expiry ok\nreadyz check passed\n"))
-                .hasMessageContainingAll("runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+        assertThatThrownBy(() -> join(36))
+                .hasMessageContainingAll("runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
         assertThat(answers).hasSize(1);
     }
 
-    /** Asks a server whose {@code /readyz} lists these checks, and which refuses with the next of {@link #answers}. */
-    private void join(String checks) throws Exception {
+    /** Asks a server that reports this minor version of Kubernetes, and which refuses with the next of {@link #answers}. */
+    private void join(int minor) throws Exception {
+        String version = "{\"major\": \"1\", \"minor\": \"" + minor + "\"}";
         Pki pki = Pki.open(folder, List.of("127.0.0.1"), List.of(), Instant.now());
         X509Certificate authority = pki.authority().self().certificate();
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(pki.server().keyManagers(authority), null, null);
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        server.createContext("/readyz", exchange -> {
+        server.createContext("/version", exchange -> {
             try (exchange) {
                 boolean hasToken = exchange.getRequestHeaders().containsKey("Authorization");
                 exchange.sendResponseHeaders(hasToken ? 403 : 200, 0);
-                exchange.getResponseBody().write((hasToken ? "" : checks).getBytes(StandardCharsets.UTF_8));
+                exchange.getResponseBody().write((hasToken ? "" : version).getBytes(StandardCharsets.UTF_8));
             }
         });
         server.createContext(JoinRequest.PATH, exchange -> {

@@ -2,6 +2,7 @@ package dev.troupe.cli.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.protocol.node.ClusterVersion;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.join.JoinRequest;
@@ -23,11 +24,13 @@ class JoinMessagesTest {
                         List.of("192.0.2.7"),
                         "-----BEGIN CERTIFICATE REQUEST-----",
                         "",
-                        false));
-        assertThat(request.toJson()).isEqualTo(sample);
+                        ClusterVersion.UNDECLARED));
+
+        ObjectNode ofLastRelease = ((ObjectNode) sample.deepCopy()).put("followsNetwork", true);
+        assertThat(JoinRequest.read(ofLastRelease).version()).isEqualTo(new ClusterVersion(6));
 
         JoinRequest present = new JoinRequest("w1", request.roles(), request.addresses(), request.certificateRequest());
-        assertThat(present.toJson()).isEqualTo(((ObjectNode) sample.deepCopy()).put("followsNetwork", true));
+        assertThat(present.toJson()).isEqualTo(ofLastRelease.put("clusterVersion", ClusterVersion.CURRENT.number()));
         assertThat(JoinRequest.read(present.toJson())).isEqualTo(present);
     }
 

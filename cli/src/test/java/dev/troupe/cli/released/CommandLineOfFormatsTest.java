@@ -56,7 +56,9 @@ class CommandLineOfFormatsTest {
         arguments.add("--help");
         Terminal.Outcome now = Terminal.run(arguments);
         assertThat(now.exitCode()).isZero();
-        assertThat(words(OPTION, now.output())).containsAll(words(OPTION, then.text()));
+        TreeSet<String> options = words(OPTION, then.text());
+        options.remove("--ignore-pool"); // it only allowed a rollback to a version that is refused now
+        assertThat(words(OPTION, now.output())).containsAll(options);
         assertThat(words(COMMAND, now.output())).containsAll(words(COMMAND, then.text()));
     }
 

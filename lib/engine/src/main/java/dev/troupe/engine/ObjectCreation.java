@@ -26,7 +26,6 @@ final class ObjectCreation {
     private final KindDefinition kind;
     private final ResourceStrategy strategy;
     private final ObjectFormat format;
-    private final UpgradeGate gate;
     private final Patching patching;
     private final FieldOwners owners;
     private final Supplier<String> uids;
@@ -35,12 +34,10 @@ final class ObjectCreation {
             KindDefinition kind,
             ResourceStrategy strategy,
             ObjectFormat format,
-            UpgradeGate gate,
             Supplier<String> uids) {
         this.kind = kind;
         this.strategy = strategy;
         this.format = format;
-        this.gate = gate;
         this.patching = new Patching(kind, format, OwnerVersions.ALIKE);
         this.owners = new FieldOwners(format.schema(), OwnerVersions.ALIKE);
         this.uids = uids;
@@ -105,7 +102,7 @@ final class ObjectCreation {
         strategy.prepareCreate(object, attempt.now());
         strategy.recordCreator(object, attempt.options().caller());
         List<String> dropped =
-                Warnings.join(GatedFields.drop(kind, null, object), gate.drop(kind, attempt.key(), null, object));
+                GatedFields.drop(kind, null, object);
         format.complete(object);
         if (kind.isInOtherVersion(object) && kind.subresource(STATUS) != null) {
             object.remove(STATUS); // its default is that of the storage version

@@ -48,12 +48,7 @@ public final class ObjectEngine {
      * @param uids generates the uids of new objects
      */
     public ObjectEngine(KindDefinition kind, ResourceStrategy strategy, Supplier<String> uids) {
-        this(kind, strategy, UpgradeGate.OPEN, uids);
-    }
-
-    /** An engine for the objects of a cluster, whose nodes may have different versions. */
-    public ObjectEngine(KindDefinition kind, ResourceStrategy strategy, UpgradeGate gate, Supplier<String> uids) {
-        this(kind, strategy, ObjectFormats.of(kind), OwnerVersions.ALIKE, gate, uids);
+        this(kind, strategy, ObjectFormats.of(kind), OwnerVersions.ALIKE, uids);
     }
 
     /**
@@ -69,21 +64,11 @@ public final class ObjectEngine {
             ObjectFormat format,
             OwnerVersions versions,
             Supplier<String> uids) {
-        this(kind, strategy, format, versions, UpgradeGate.OPEN, uids);
-    }
-
-    private ObjectEngine(
-            KindDefinition kind,
-            ResourceStrategy strategy,
-            ObjectFormat format,
-            OwnerVersions versions,
-            UpgradeGate gate,
-            Supplier<String> uids) {
         this.kind = kind;
         this.strategy = strategy;
         this.deletion = new DeletionHandling(kind, strategy, format);
-        this.creation = new ObjectCreation(kind, strategy, format, gate, uids);
-        this.update = new ObjectUpdate(kind, strategy, format, versions, gate, deletion);
+        this.creation = new ObjectCreation(kind, strategy, format, uids);
+        this.update = new ObjectUpdate(kind, strategy, format, versions, deletion);
         this.decided = new DecidedWrites(kind, strategy, format, uids);
     }
 

@@ -40,7 +40,6 @@ final class ObjectUpdate {
     private final KindDefinition kind;
     private final ResourceStrategy strategy;
     private final ObjectFormat format;
-    private final UpgradeGate gate;
     private final Patching patching;
     private final WritableParts writableParts;
     private final FieldOwners owners;
@@ -51,12 +50,10 @@ final class ObjectUpdate {
             ResourceStrategy strategy,
             ObjectFormat format,
             OwnerVersions versions,
-            UpgradeGate gate,
             DeletionHandling deletion) {
         this.kind = kind;
         this.strategy = strategy;
         this.format = format;
-        this.gate = gate;
         this.patching = new Patching(kind, format, versions);
         this.writableParts = new WritableParts(kind, strategy);
         this.owners = new FieldOwners(format.schema(), versions);
@@ -93,12 +90,11 @@ final class ObjectUpdate {
         ObjectNode old = before.normal();
         // Server-side apply has set the owners already. Null leaves them to a comparison with the old object.
         JsonNode managedFields = attempt.isApply() ? FieldOwners.of(body) : null;
-        List<String> dropped = new ArrayList<>();
-        ObjectNode next = prepare(old, body, attempt, dropped);
+        ObjectNode next = prepare(old, body, attempt);
         if (Drafts.isChanged(request.options())) {
             setOwners(old, next, managedFields, attempt);
             managedFields = FieldOwners.of(next);
-            next = prepare(old, Drafts.admitted(next, request.options()), attempt, dropped);
+            next = prepare(old, Drafts.admitted(next, request.options()), attempt);
         }
 
         List<String> toleratedErrors = new ArrayList<>();
@@ -123,15 +119,11 @@ final class ObjectUpdate {
                 attempt.verb(),
                 attempt.now());
         return JournalEntries.warn(
-                decision, Warnings.join(dropped, warnings(old, next, request.subresource(), toleratedErrors)));
+                decision, warnings(old, next, request.subresource(), toleratedErrors));
     }
 
-    /**
-     * The next object, complete but not validated.
-     *
-     * @param dropped receives the warnings about fields that it has lost
-     */
-    private ObjectNode prepare(ObjectNode old, ObjectNode body, WriteAttempt attempt, List<String> dropped) {
+    /** The next object, complete but not validated. */
+    private ObjectNode prepare(ObjectNode old, ObjectNode body, WriteAttempt attempt) {
         String subresource = attempt.request().subresource();
         // Another version than the stored one gives its defaults only to what the client has sent.
         boolean isInOtherVersion = kind.isInOtherVersion(old);
@@ -140,7 +132,6 @@ final class ObjectUpdate {
         }
         ObjectNode next = writableParts.take(attempt.key(), old, subresource, body, attempt.now());
         GatedFields.drop(kind, old, next);
-        dropped.addAll(gate.drop(kind, attempt.key(), old, next));
         if (!isInOtherVersion) {
             format.complete(next);
         }

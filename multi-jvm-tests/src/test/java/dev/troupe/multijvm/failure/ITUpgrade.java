@@ -3,6 +3,8 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.api.view.NodeView;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
@@ -20,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * An upgrade from the last release: one node after the other is stopped, and started with the build under test. Clients write,
- * watch and use a Service meanwhile.
+ * An upgrade from the last release, and its rollback: one node after the other is stopped, and started with the other build.
+ * Clients write, watch and use a Service meanwhile.
  */
 @OwnCluster
 @Tag("long")
@@ -35,45 +37,75 @@ class ITUpgrade {
             "{range .items[*]}{.metadata.uid} {.status.containerStatuses[0].restartCount}{\"\\n\"}{end}";
 
     /** The checkout from which the upgrade starts. {@code ./troupe test} builds it for the tag of the class. */
-    Path release() {
+    private static Path release() {
         return Path.of(System.getProperty("troupe.before", "target/last-release"));
     }
 
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void replacesOneNodeAfterTheOther() throws Exception {
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void replacesOneNodeAfterTheOtherAndGoesBack() throws Exception {
         Path directory = ClusterUnderTest.newDirectory();
         CommandLineOfTroupe before = new CommandLineOfTroupe(release().toAbsolutePath(), directory);
         System.out.println("upgrade from " + before.home());
         before.run("up", "--isolated", "--nodes", "3");
-        try (ClusterUnderTest cluster =
-                ClusterUnderTest.on(directory, 3, "embedded").started()) {
+        try (ClusterUnderTest cluster = ClusterUnderTest.on(directory, 3, "embedded").started()) {
             Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
             String url = HttpLoad.deployPages(kubectl, cluster.address("node-2"));
-            String pods = kubectl.run("get", "pods", "-o", "jsonpath=" + PODS);
-            Api api = Api.of(cluster.kubeconfig(), TIMEOUT);
-            RollingRestart upgrade = RollingRestart.of(cluster, api);
-            try (HttpLoad load = HttpLoad.start(url)) {
-                upgrade.run("upgrade", 1);
-                load.endWithoutFailure("upgrade");
-            }
-            assertThat(upgrade.nodes()).allMatch(node -> cluster.node(node).runsInstalledProgram());
-            assertThat(kubectl.run("get", "pods", "-o", "jsonpath=" + PODS)).isEqualTo(pods);
-            NewerApiChecks newerApi = new NewerApiChecks(cluster.kubeconfig());
-            newerApi.areAcceptedAndHoldARollback();
+            RollingRestart upgrade = RollingRestart.of(cluster, Api.of(cluster.kubeconfig(), TIMEOUT));
+            ClusterVersion former = versions(kubectl).getFirst();
 
-            cluster.node("node-2").stop();
-            before.run("node", "start", "node-2");
-            awaitTrue("the former build serves again", () -> SeveralNodes.isReady(api, "node-2"));
-            assertThat(new CommandLineOfTroupe(directory)
-                            .attempt("upgrade", "finish")
-                            .err())
-                    .contains("the upgrade is not complete: these nodes do not run the installed version: node-2");
-            newerApi.waitFor("node-2");
-            kubectl.run("scale", "deployment/pages", "--replicas=6");
+            restartUnderLoad(upgrade, "upgrade", url, kubectl);
+            assertThat(upgrade.nodes()).allMatch(node -> cluster.node(node).runsInstalledProgram());
+            awaitVersion(kubectl, ClusterVersion.CURRENT);
+
+            String rows = worksWithMixedVersions(cluster, before, kubectl);
+            awaitVersion(kubectl, ClusterVersion.CURRENT);
+
+            restartUnderLoad(upgrade.startingWith(before), "rollback", url, kubectl);
+            assertThat(upgrade.nodes()).noneMatch(node -> cluster.node(node).runsInstalledProgram());
+            awaitVersion(kubectl, former);
+            awaitTrue("the volume has its rows", () -> kubectl.attempt("", "exec", "db-0", "--", "md5sum", "/data/rows").out().strip().equals(rows.strip()));
+            kubectl.run("scale", "deployment/pages", "--replicas=7");
             kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
-            movesAVolumeBetweenVersions(kubectl, new CommandLineOfTroupe(directory));
         }
+    }
+
+    private static void restartUnderLoad(RollingRestart restart, String name, String url, Kubectl kubectl) throws Exception {
+        String pods = pages(kubectl);
+        try (HttpLoad load = HttpLoad.start(url)) {
+            restart.run(name, 1);
+            load.endWithoutFailure(name);
+        }
+        assertThat(pages(kubectl)).isEqualTo(pods);
+    }
+
+    private static String pages(Kubectl kubectl) {
+        return kubectl.run("get", "pods", "-l", "app=pages", "-o", "jsonpath=" + PODS);
+    }
+
+    private static List<ClusterVersion> versions(Kubectl kubectl) {
+        return kubectl.json("get", "nodes").path("items").valueStream().map(NodeView::of).map(ClusterVersion::of).toList();
+    }
+
+    private static void awaitVersion(Kubectl kubectl, ClusterVersion version) {
+        awaitTrue("all nodes declare " + version, () -> versions(kubectl).equals(List.of(version, version, version)));
+    }
+
+    /** Takes one node back for a while, and returns the checksum of the volume that has moved meanwhile. */
+    private static String worksWithMixedVersions(ClusterUnderTest cluster, CommandLineOfTroupe before, Kubectl kubectl) {
+        CommandLineOfTroupe troupe = new CommandLineOfTroupe(cluster.directory());
+        cluster.node("node-2").stop();
+        before.run("node", "start", "node-2");
+        awaitTrue("the former build serves again", () -> SeveralNodes.isReady(cluster.api(), "node-2"));
+        assertThat(troupe.attempt("upgrade", "finish").err())
+                .contains("the upgrade is not complete: these nodes do not run the installed version: node-2");
+        kubectl.run("scale", "deployment/pages", "--replicas=6");
+        kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
+        movesAVolumeBetweenVersions(kubectl, troupe);
+        String rows = kubectl.run("exec", "db-0", "--", "md5sum", "/data/rows");
+        cluster.node("node-2").stop();
+        cluster.node("node-2").start();
+        return rows;
     }
 
     private static void movesAVolumeBetweenVersions(Kubectl kubectl, CommandLineOfTroupe troupe) {

@@ -4,6 +4,8 @@ import static dev.troupe.multijvm.SeveralNodes.TIMEOUT;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.troupe.multijvm.CommandLineOfTroupe;
+import java.util.function.Consumer;
 import dev.troupe.apicommands.chaos.load.ConfigMaps;
 import dev.troupe.consistencytests.client.WatchClient;
 import dev.troupe.multijvm.Api;
@@ -14,12 +16,17 @@ import java.util.List;
 import java.util.Map;
 
 /** Restarts the nodes of a cluster one by one during writes, and checks that no write and no event is lost. */
-record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
+record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes, Consumer<String> starter) {
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     /** @param api for the writes; not more patient than a usual client */
     static RollingRestart of(ClusterUnderTest cluster, Api api) {
-        return new RollingRestart(cluster, api, List.of("node-1", "node-2", "node-3"));
+        return new RollingRestart(cluster, api, List.of("node-1", "node-2", "node-3"), node -> cluster.node(node).start());
+    }
+
+    /** Starts the nodes with another build than the one under test. */
+    RollingRestart startingWith(CommandLineOfTroupe build) {
+        return new RollingRestart(cluster, api, nodes, node -> build.run("node", "start", node));
     }
 
     /** @param prefix of the names of the objects that are written */
@@ -65,7 +72,7 @@ record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes) {
             int written = writers.acknowledged().size();
             cluster.node(node).stop();
             awaitTrue("writes go on", () -> writers.acknowledged().size() > written + 100);
-            cluster.node(node).start();
+            starter.accept(node);
             awaitTrue(node + " is Ready", () -> SeveralNodes.isReady(api, node));
             report(node, writers);
         }

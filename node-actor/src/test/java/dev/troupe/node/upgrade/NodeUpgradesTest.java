@@ -67,15 +67,14 @@ class NodeUpgradesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"troupe.tar,0.2.0,true", "troupe.files,0.3.0,false"})
-    void tellsTheVersionOfTheSavedProgram(String archive, String version, boolean lacksPool) throws IOException {
+    @CsvSource({"troupe.tar,0.4.0", "troupe.files,0.10.1"})
+    void tellsTheVersionOfTheSavedProgram(String archive, String version) throws IOException {
         Files.createFile(Files.createDirectories(data.resolve("troupe/lib")).resolve("picocli-4.7.7.jar"));
         Files.createFile(data.resolve("troupe/cli-" + version + ".jar"));
         Path saved = Files.createDirectory(data.resolve("upgrade/previous")).resolve(archive);
         Subprocess.output("tar", "-cf", saved.toString(), "-C", data.toString(), "troupe");
 
         assertThat(upgrades.status().previousVersion()).isEqualTo(version);
-        assertThat(upgrades.status().previousLacksPool()).isEqualTo(lacksPool);
     }
 
     private static final class IdleInstaller implements Installer {

@@ -1,5 +1,6 @@
 package dev.troupe.persistence.database;
 
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.protocol.node.ClusterVersion;
 import java.sql.Connection;
@@ -32,7 +33,7 @@ public final class Migrations {
     static final int OLDEST_BESIDE = 6;
 
     /** By schema, the oldest cluster version that can be a member with it. A version with a new command of the log adds a schema. */
-    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, 4));
+    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, OldestRelease.CLUSTER_VERSION.number()));
 
     private Migrations() {}
 
@@ -118,7 +119,7 @@ public final class Migrations {
 
     /**
      * Returns the version that all members have for good once the upgrade to this schema is finished. Members with an older schema
-     * cannot start then. The last release of 0.1.0 has the first schema too, but no current member starts beside it.
+     * cannot start then. Releases before the {@link OldestRelease} have the same schemas, but no current member starts beside them.
      */
     public static ClusterVersion guaranteedBy(int finishedSchema) {
         return new ClusterVersion(Objects.requireNonNull(MEMBER_VERSIONS.floorEntry(finishedSchema))

@@ -2,8 +2,6 @@ package dev.troupe.placement;
 
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -15,7 +13,6 @@ import java.util.Set;
 record NodeInfo(
         String name,
         boolean unschedulable,
-        boolean ignoresCertificates,
         List<Taint> taints,
         Map<String, String> labels,
         long allocatableMillicores,
@@ -32,7 +29,6 @@ record NodeInfo(
         return new NodeInfo(
                 node.key().name(),
                 view.spec().unschedulable(),
-                ClusterVersion.isTooOldFor(ClusterFeature.KUBERNETES_1_37, view),
                 view.spec().taints(),
                 node.header().labels(),
                 allocatable.get(ResourceAmounts.CPU),
@@ -48,7 +44,7 @@ record NodeInfo(
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
         }
-        if (!labels.equals(before.labels) || ignoresCertificates != before.ignoresCertificates) {
+        if (!labels.equals(before.labels)) {
             news.add(ClusterEvent.NODE_LABELS);
         }
         if (allocatableMillicores != before.allocatableMillicores

@@ -109,11 +109,6 @@ public final class NodeTable {
         return nodes[place].unschedulable();
     }
 
-    /** Whether the node's Troupe is too old for projected trust bundles and certificates. */
-    public boolean ignoresCertificates(int place) {
-        return nodes[place].ignoresCertificates();
-    }
-
     public List<Taint> taints(int place) {
         return nodes[place].taints();
     }

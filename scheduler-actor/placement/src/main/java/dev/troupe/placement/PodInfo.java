@@ -9,7 +9,6 @@ import dev.troupe.api.view.AffinityView;
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.PodSpecView;
 import dev.troupe.api.view.PodView;
-import dev.troupe.api.view.VolumeView;
 import dev.troupe.placement.device.ClaimReference;
 import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param spread the topology spread constraints of the pod
  * @param claims the PersistentVolumeClaims of the pod
  * @param deviceClaims the ResourceClaims of the pod
- * @param projectsCertificates whether a volume has a trust bundle or a certificate
  * @param refusal the message of its PodScheduled condition, empty for none
  */
 public record PodInfo(
@@ -53,7 +51,6 @@ public record PodInfo(
         List<SpreadConstraint> spread,
         List<ResourceKey> claims,
         List<ClaimReference> deviceClaims,
-        boolean projectsCertificates,
         String refusal) {
     private static final byte[] NO_TEXT = {};
     private static final String DEFAULT_SCHEDULER = "default-scheduler";
@@ -84,7 +81,6 @@ public record PodInfo(
                                 Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), name))
                         .toList(),
                 ClaimReference.of(pod),
-                spec.volumes().stream().anyMatch(VolumeView::projectsCertificates),
                 refusal(pod.status().condition("PodScheduled")));
     }
 
@@ -135,7 +131,6 @@ public record PodInfo(
                 spread,
                 claims,
                 deviceClaims,
-                projectsCertificates,
                 refusal);
     }
 
@@ -157,7 +152,6 @@ public record PodInfo(
                 List.of(),
                 claims,
                 deviceClaims,
-                projectsCertificates,
                 refusal);
     }
 

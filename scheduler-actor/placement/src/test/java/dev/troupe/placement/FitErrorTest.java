@@ -6,11 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.placement.filter.Filter;
 import dev.troupe.placement.score.Score;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.PodBuilder;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -48,33 +45,6 @@ class FitErrorTest {
                         .request("nvidia.com/gpu", "1")))
                 .startsWith("0/1 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, "
                         + "1 Insufficient nvidia.com/gpu. ");
-    }
-
-    @Test
-    void keepsCertificatesFromOlderNodes() {
-        nodes.putNode(nodeOfTroupe(List.of("TroupeClusterVersion5")));
-        assertThat(fits(Builders.pod("default", "plain"))).isTrue();
-        for (String source : List.of("clusterTrustBundle", "podCertificate")) {
-            assertThat(refusal(projecting(source)))
-                    .startsWith("0/1 nodes are available: 1 node(s) didn't match Pod's required features. ");
-        }
-        assertThat(nodes.putNode(nodeOfTroupe(ClusterVersion.NODE_FEATURES))).containsExactly(ClusterEvent.NODE_LABELS);
-        assertThat(fits(projecting("podCertificate"))).isTrue();
-    }
-
-    private static StoredObject nodeOfTroupe(List<String> features) {
-        return Builders.node("n1")
-                .with(node -> {
-                    node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
-                    features.forEach(node.withArray("/status/declaredFeatures")::add);
-                })
-                .stored();
-    }
-
-    private static PodBuilder projecting(String source) {
-        return Builders.pod("default", "web")
-                .with(pod ->
-                        pod.withObject("/spec/volumes/0/projected/sources/0").putObject(source));
     }
 
     @Test

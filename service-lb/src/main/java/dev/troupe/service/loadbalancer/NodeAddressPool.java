@@ -5,8 +5,6 @@ import dev.troupe.api.IpAddress;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.network.ProxyNode;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.plan.MachineAccess;
@@ -41,7 +39,6 @@ final class NodeAddressPool {
     boolean nodeChanged(Change change) {
         StoredObject node = change.object();
         boolean serves = change.type() != Change.Type.DELETED
-                && ClusterVersion.of(node.asNode()).has(ClusterFeature.NODE_ADDRESSES)
                 && !node.header().labels().containsKey(NodeKeys.EXCLUDED_FROM_BALANCERS);
         if (!serves) {
             ingresses.remove(node.key().name());

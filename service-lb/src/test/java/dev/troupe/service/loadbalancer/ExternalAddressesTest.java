@@ -44,7 +44,7 @@ class ExternalAddressesTest {
             ObjectNode node = (ObjectNode) Json.read("""
                 {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n%1$d"},
                  "status": {"addresses": [{"type": "InternalIP", "address": "10.0.0.%1$d"}],
-                  "declaredFeatures": ["TroupeClusterVersion5"], "conditions": [{"type": "Ready", "status": "True"}]}}
+                  "conditions": [{"type": "Ready", "status": "True"}]}}
                 """.formatted(number));
             if (number < 3) {
                 node.withArray("/status/addresses")

@@ -216,12 +216,12 @@ class LoadBalancerIpControllerTest {
         return cluster.create(pool).key();
     }
 
-    private ResourceKey node(int number, int version) {
+    private ResourceKey node(int number) {
         return cluster.create(object("""
             {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n%1$d", "annotations": {"troupe.dev/ingress-ports": "http=80"}},
              "status": {"addresses": [{"type": "InternalIP", "address": "10.0.0.%1$d"}],
-              "declaredFeatures": ["TroupeClusterVersion%2$d"], "conditions": [{"type": "Ready", "status": "True"}]}}
-            """.formatted(number, version))).key();
+              "conditions": [{"type": "Ready", "status": "True"}]}}
+            """.formatted(number))).key();
     }
 
     private ResourceKey listening(String name, int port, String protocol) {
@@ -253,9 +253,8 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void eachNodeForwardsTheGrantedPortsAtItsOwnAddressWhichNobodyAnnounces() {
-        node(1, 5);
-        node(2, 5);
-        node(3, 4);
+        node(1);
+        node(2);
         listening("web", 53, "TCP");
         awaitRefusal("spec.nodeAddresses: true");
         ResourceKey pool = nodePool(true);
@@ -274,7 +273,7 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void aPortOfTheNodesStaysWithItsFirstService() {
-        node(1, 5);
+        node(1);
         nodePool(true);
         awaitStatus(listening("web", 53, "TCP"), "10.0.0.1");
         end();
@@ -297,7 +296,7 @@ class LoadBalancerIpControllerTest {
         "80, TCP, taken by Troupe"
     })
     void theMachinesKeepTheirPorts(int port, String protocol, String why) {
-        node(1, 5);
+        node(1);
         ingress();
         nodePool(true);
         listening("web", port, protocol);
@@ -318,7 +317,7 @@ class LoadBalancerIpControllerTest {
     @CsvSource({"443, ''", "8443, 'http=8080,https=8443'"})
     void ingressesKeepTheirPortsWhileNoProxyListens(int port, String configured) {
         cluster.edit(
-                node(1, 6),
+                node(1),
                 node -> node.withObject("/metadata")
                         .putObject("annotations")
                         .put("troupe.dev/configured-ingress-ports", configured));
@@ -336,7 +335,7 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void aServiceKeepsItsPortsIfItCannotGetAFurtherOne() {
-        node(1, 5);
+        node(1);
         nodePool(true);
         awaitStatus(listening("web", 53, "TCP"), "10.0.0.1");
         awaitStatus(listening("other", 54, "TCP"), "10.0.0.1");
@@ -351,9 +350,9 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void theStatusListsTheNodesThatCanServe() {
-        node(1, 5);
-        node(2, 5);
-        ResourceKey lost = node(3, 5);
+        node(1);
+        node(2);
+        ResourceKey lost = node(3);
         nodePool(true);
         awaitStatus(listening("web", 53, "TCP"), "10.0.0.1", "10.0.0.2", "10.0.0.3");
         cluster.edit(lost, node -> node.withObject("/status/conditions/0").put("status", "Unknown"));
@@ -369,7 +368,7 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void aNewPoolMovesNoServiceAndSpareAddressesComeFirst() {
-        node(1, 5);
+        node(1);
         nodePool(true);
         awaitStatus(listening("web", 53, "TCP"), "10.0.0.1");
         cluster.create(pool("main", "10.0.0.240/30"));
@@ -379,7 +378,7 @@ class LoadBalancerIpControllerTest {
 
     @Test
     void withoutAutomaticAssignmentAServiceMustNameThePoolOfTheNodes() {
-        node(1, 5);
+        node(1);
         nodePool(false);
         listening("web", 53, "TCP");
         awaitRefusal("no IPv4 address is free");

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -42,7 +41,6 @@ record BackupPlan(
         List<BackupSubject> group,
         List<VolumeCopy> copies,
         Map<String, BackupNode> nodes,
-        List<StoredObject> nodeObjects,
         long head,
         long lastRevisionBeforeRestore,
         Instant now) {
@@ -172,7 +170,7 @@ record BackupPlan(
             return Optional.empty();
         }
         List<LocalClaim> claims = group.stream().map(BackupSubject::local).toList();
-        return CopyGroup.of(bound.local(), claims, nodeObjects, this::intervalOnceCreated)
+        return CopyGroup.of(bound.local(), claims, this::intervalOnceCreated)
                 .flatMap(copyGroup -> follow(bound, copyGroup));
     }
 

@@ -139,10 +139,8 @@ public final class VolumeBackupController implements Reconciler<String> {
             VolumeCopy.pauseWarning(subject.copies()).ifPresent(text -> warn(subject, "CopyPausesWrites", "", text));
         }
         Instant now = context.clock().instant();
-        List<StoredObject> all =
-                context.feed().list(FeedFilter.of(Resources.NODES)).objects();
         BackupPlan plan = new BackupPlan(
-                subject, group, copies(volume), nodes, all, context.feed().head(), restored, now);
+                subject, group, copies(volume), nodes, context.feed().head(), restored, now);
         if (subject != null) {
             plan.unknownValue().ifPresent(text -> warn(subject, "UnknownValue", text, text));
         }

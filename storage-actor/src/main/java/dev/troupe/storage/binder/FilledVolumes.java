@@ -91,7 +91,7 @@ final class FilledVolumes {
             return "the annotation " + SizeLimit.KEY + " must be \"" + limit.text() + "\", as for the source";
         }
         if (!ClusterVersion.of(target.asNode()).has(ClusterFeature.BASE)) {
-            // Troupe 0.1.0 would start the pod with an empty volume.
+            // The machine may still run a version that would start the pod with an empty volume.
             return "the node " + name + " needs an upgrade before volumes can be copied";
         }
         return "";

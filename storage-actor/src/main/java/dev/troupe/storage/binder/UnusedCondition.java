@@ -6,14 +6,11 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileResult;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +28,6 @@ final class UnusedCondition {
     private final InstantSource clock;
     private final PodsOfClaims users = new PodsOfClaims();
     private final Map<ResourceKey, Observed> claims = new HashMap<>();
-    private final Set<String> olderNodes = new HashSet<>();
 
     /** @param since when this controller first saw the claim with its present use. It is never earlier than the truth. */
     private record Observed(StoredObject claim, Instant since) {}
@@ -62,16 +58,6 @@ final class UnusedCondition {
         queue.accept(claim.key());
     }
 
-    /** The condition waits for all nodes: one of an older version could take over this controller, and leave it outdated. */
-    void nodeChanged(StoredObject node, boolean deleted, Consumer<ResourceKey> queue) {
-        String name = node.key().name();
-        if (!deleted && ClusterVersion.isTooOldFor(ClusterFeature.KUBERNETES_1_37, node.asNode())) {
-            olderNodes.add(name);
-        } else if (olderNodes.remove(name) && olderNodes.isEmpty()) {
-            claims.keySet().forEach(queue);
-        }
-    }
-
     /** Does nothing for other keys than those of bound claims. */
     CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         Observed observed = claims.get(key);
@@ -85,9 +71,6 @@ final class UnusedCondition {
         }
         // Somebody may delete a claim that is called unused, so that is corrected at once.
         boolean isUrgent = written.equals("True");
-        if (!isUrgent && !olderNodes.isEmpty()) {
-            return ReconcileResult.nothing();
-        }
         Duration rest = Duration.between(clock.instant(), observed.since().plus(SETTLING));
         if (!isUrgent && rest.isPositive()) {
             return CompletableFuture.completedFuture(ReconcileResult.again(rest));

@@ -85,7 +85,6 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         }
         if (object.key().resource().equals(Resources.NODES)) {
             notices.nodeChanged(object, deleted);
-            unused.nodeChanged(object, deleted, queue);
             return;
         }
         if (object.key().resource().equals(Resources.PERSISTENT_VOLUME_CLAIMS)) {

@@ -4,9 +4,6 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -107,14 +104,6 @@ record Facts(ChangeFeed feed, PodFit placement, Map<String, Set<String>> copyNam
 
     List<LocalClaim> group(LocalClaim first) {
         return new ClaimUsers(feed).lastGroup(first);
-    }
-
-    /** Whether each node that could run this controller can replace several volumes in one operation. */
-    boolean replacesGroups() {
-        return nodes().stream()
-                .filter(node -> node.header().labels().containsKey(NodeKeys.CONTROL_LABEL))
-                .filter(node -> !isFenced(node.key().name()))
-                .allMatch(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.VOLUME_GROUPS));
     }
 
     /** The operation that has started on the volume, and has not let go of it. */

@@ -32,7 +32,7 @@ record OperationGroup(Facts facts, VolumeOperation operation, LocalClaim claim) 
                 .flatMap(other -> LocalClaim.find(facts.feed(), other.key()).stream())
                 .filter(other -> facts.home(other.volume()).equals(home))
                 .filter(other -> takes(other, group.contains(other.volumeName())));
-        return facts.replacesGroups() ? Stream.concat(Stream.of(claim), others).toList() : List.of(claim);
+        return Stream.concat(Stream.of(claim), others).toList();
     }
 
     private boolean takes(LocalClaim other, boolean sharesPods) {

@@ -21,7 +21,7 @@ record OperationReports(Facts facts, VolumeOperation operation) {
 
     static final Duration RECHECK = Duration.ofSeconds(15);
 
-    /** For a transfer that fails and starts again, and for one whose progress version 4 does not record. */
+    /** For a transfer that fails and starts again. */
     private static final Duration TRANSFER_TIMEOUT = Duration.ofDays(1);
 
     boolean hasLasted(Duration time) {
@@ -45,7 +45,7 @@ record OperationReports(Facts facts, VolumeOperation operation) {
         if (status.path("copiedBytes").asLong() == copied
                 && status.path("totalBytes").asLong() == total) {
             Duration limit = operation.isDrain() && !cause.isEmpty() ? OperationRun.TIMEOUT : TIMEOUT;
-            return await(work + cause, facts.replacesGroups() ? limit : TRANSFER_TIMEOUT);
+            return await(work + cause, limit);
         }
         return new NextStep.Report(
                 operation,

@@ -94,7 +94,7 @@ final class Standby {
         if (facts.isFenced(home)) {
             return claim.policy().promotesAutomatically() ? promote() : check();
         }
-        Optional<CopyGroup> wanted = CopyGroup.of(claim, group, facts.nodes(), this::interval);
+        Optional<CopyGroup> wanted = CopyGroup.of(claim, group, this::interval);
         if (wanted.isPresent()) {
             return keep(wanted.get());
         }

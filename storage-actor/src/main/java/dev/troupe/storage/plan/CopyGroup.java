@@ -2,9 +2,6 @@ package dev.troupe.storage.plan;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
@@ -35,11 +32,10 @@ public record CopyGroup(List<String> volumes, List<String> hostnames, Duration i
     public static Optional<CopyGroup> of(
             LocalClaim claim,
             List<LocalClaim> group,
-            List<StoredObject> nodes,
             Function<LocalClaim, Optional<Duration>> wanted) {
         List<String> home = VolumeHome.hostnames(claim.volume().view());
         TreeMap<String, Duration> members = new TreeMap<>();
-        for (LocalClaim other : group.size() > 1 && isSupported(nodes) ? group : List.of(claim)) {
+        for (LocalClaim other : group.size() > 1 ? group : List.of(claim)) {
             if (VolumeHome.hostnames(other.volume().view()).equals(home)
                     && other.unknownValue().isEmpty()
                     && (other.form() == VolumeForm.DIRECTORY) == (claim.form() == VolumeForm.DIRECTORY)
@@ -50,15 +46,6 @@ public record CopyGroup(List<String> volumes, List<String> hostnames, Duration i
         return members.containsKey(claim.volumeName())
                 ? Optional.of(new CopyGroup(List.copyOf(members.keySet()), home, Collections.min(members.values())))
                 : Optional.empty();
-    }
-
-    /** Whether all Nodes have {@link ClusterFeature#VOLUME_GROUPS}. One that has never reported its version does not count. */
-    public static boolean isSupported(List<StoredObject> nodes) {
-        return nodes.stream()
-                .map(StoredObject::asNode)
-                .filter(node -> !node.status().declaredFeatures().isEmpty()
-                        || !node.status().kubeletVersion().isEmpty())
-                .allMatch(node -> ClusterVersion.of(node).has(ClusterFeature.VOLUME_GROUPS));
     }
 
     /** Empty for a single volume. It changes with the group, so that a node never combines old VolumeCopies with new ones. */

@@ -9,7 +9,6 @@ import dev.troupe.controller.ReconcileResult;
 import dev.troupe.controller.Reconciler;
 import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import dev.troupe.protocol.volume.copy.VolumePlace;
@@ -37,7 +36,7 @@ abstract class StepReconciler implements Reconciler<ResourceKey> {
     private final Map<ResourceKey, Set<ResourceKey>> reads = new HashMap<>();
 
     /** Nodes change often, and decisions read only this of them. */
-    private record NodeFacts(String hostname, boolean isWorking, ClusterVersion version, String volumePlaces) {}
+    private record NodeFacts(String hostname, boolean isWorking, String volumePlaces) {}
 
     private final Map<ResourceKey, NodeFacts> nodes = new HashMap<>();
 
@@ -61,7 +60,6 @@ abstract class StepReconciler implements Reconciler<ResourceKey> {
             NodeFacts facts = new NodeFacts(
                     VolumeHome.hostname(object.view()),
                     object.asNode().isWorking(),
-                    ClusterVersion.of(object.asNode()),
                     object.metadata().annotation(VolumePlace.NODE_KEY));
             if (facts.equals(nodes.put(key, facts))) {
                 return;

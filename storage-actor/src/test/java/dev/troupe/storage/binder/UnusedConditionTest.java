@@ -8,7 +8,6 @@ import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.testkit.ActorTime;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
@@ -93,25 +92,11 @@ class UnusedConditionTest {
     }
 
     @Test
-    void waitsUntilTheClaimIsBoundAndAllNodesAreUpgraded() {
+    void waitsUntilTheClaimIsBound() {
         cluster.edit(claim, tree -> Json.child(tree, "status").put("phase", "Pending"));
         assertThat(after(60)).isEmpty();
-        ResourceKey node = cluster.create(Builders.node("old")).key();
-        cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
         cluster.edit(claim, tree -> Json.child(tree, "status").put("phase", "Bound"));
-        assertThat(after(60)).isEmpty();
-        cluster.edit(
-                node, tree -> ClusterVersion.NODE_FEATURES.forEach(tree.withArray("/status/declaredFeatures")::add));
-        assertThat(after(0)).isEqualTo("True NoPodsUsingPVC 2026-01-01T00:01:00Z");
-    }
-
-    @Test
-    void aPodEndsItAlsoBesideAnOlderNode() {
-        assertThat(after(30)).startsWith("True");
-        ResourceKey node = cluster.create(Builders.node("old")).key();
-        cluster.edit(node, tree -> tree.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
-        pod();
-        assertThat(after(0)).startsWith("False");
+        assertThat(after(60)).isEqualTo("True NoPodsUsingPVC 2026-01-01T00:01:00Z");
     }
 
     @Test

@@ -127,16 +127,6 @@ class OperationGroupTest {
     }
 
     @Test
-    void anOlderControlNodeGetsNoOperationThatItWouldMisread() {
-        cluster.objects.edit(
-                OperatedCluster.node("n3"),
-                node -> node.withObject("/status").putArray("declaredFeatures").add("TroupeClusterVersion4"));
-        ResourceKey revert = revert();
-        cluster.settle();
-        assertThat(cluster.operation(revert).volumes()).containsExactly("data");
-    }
-
-    @Test
     void aRestorationOfAllFetchesOneGroupAndSavesBoth() {
         cluster.annotate(cluster.request(Type.RESTORE), VolumeOperation.RESTORE_ALL, "true");
         cluster.settleUntil(() -> cluster.copies().size() > 2);

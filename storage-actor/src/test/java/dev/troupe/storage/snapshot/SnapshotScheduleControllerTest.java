@@ -178,14 +178,10 @@ class SnapshotScheduleControllerTest {
     }
 
     @Test
-    void thePoolIsTheDefaultWhenAllNodesAreUpgraded() {
+    void thePoolIsTheDefault() {
         String pool = "/metadata/annotations/local.troupe.dev~1pool";
-        cluster.create(Resources.NODES, "{apiVersion: v1, kind: Node, metadata: {name: joining}}");
-        declare("TroupeClusterVersion4");
         ResourceKey early = cluster.claim("early", "n1", "1Gi", "");
         cluster.awaitField(early, "/status/phase", "Bound");
-        assertThat(cluster.field(cluster.volumeOf(early), pool)).isEmpty();
-        declare("TroupeClusterVersion5");
         cluster.awaitField(cluster.volumeOf(early), pool, "true");
         cluster.annotate(early, VolumeHome.POOL, "False");
         cluster.awaitField(cluster.volumeOf(early), pool, "");
@@ -208,11 +204,5 @@ class SnapshotScheduleControllerTest {
         cluster.awaitField(volume, place, "migrating");
         cluster.annotate(node, VolumePlace.NODE_KEY, volume.name() + " plain resting");
         cluster.awaitField(volume, place, "plain");
-    }
-
-    private void declare(String version) {
-        cluster.objects.edit(
-                ResourceKey.clusterScoped(Resources.NODES, "n2"),
-                node -> node.withObject("/status").putArray("declaredFeatures").add(version));
     }
 }

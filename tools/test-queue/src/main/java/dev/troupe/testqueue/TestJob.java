@@ -13,7 +13,7 @@ record TestJob(String name, Load load, List<TestClass> classes) {
     static final TestJob TRAINING = new TestJob("train", Load.PREPARATION, List.of());
 
     /** The tags of classes that need a release, which the command {@code build-TAG} prepares. */
-    private static final List<String> RELEASES = List.of("last-release", "older-release");
+    private static final List<String> RELEASES = List.of("last-release", "older-release", "refused-release");
 
     /** How much of the machine a job needs. Jobs start in this order. */
     enum Load {

@@ -19,8 +19,6 @@ import dev.troupe.protocol.metrics.MetricAdapters;
 import dev.troupe.protocol.metrics.NodeUsage;
 import dev.troupe.protocol.metrics.PodMetrics;
 import dev.troupe.protocol.metrics.ResourceMetrics;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.workload.autoscaling.plan.AdapterQueries;
@@ -110,13 +108,11 @@ final class AutoscalerReconciler implements ObjectReconciler {
         }
     }
 
-    /** The present status with the generation of this round. Older nodes do not count an autoscaler's generations. */
+    /** The present status with the generation of this round. An autoscaler that was stored without a generation gets none. */
     private ObjectNode withObservedGeneration(StoredObject self) {
         ObjectNode status = Json.child(self.tree(), "status");
         long generation = self.metadata().generation();
-        if (generation > 0
-                && ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, context.feed())
-                        .isEmpty()) {
+        if (generation > 0) {
             // An int, as the stored status is parsed: otherwise the two would differ in each round.
             status.put("observedGeneration", (int) generation);
         } else {

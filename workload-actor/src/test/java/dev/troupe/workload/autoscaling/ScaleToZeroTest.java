@@ -155,15 +155,10 @@ class ScaleToZeroTest {
     }
 
     @Test
-    void reportsItsGenerationUnlessANodeIsOlder() {
+    void reportsItsGeneration() {
         harness.patch(AUTOSCALER, "{\"spec\":{\"maxReplicas\":4}}");
         round(1);
         assertThat(harness.status(AUTOSCALER).path("observedGeneration").asInt())
                 .isEqualTo(2);
-        harness.cluster.edit(
-                harness.node("old").key(),
-                node -> node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe"));
-        round(1);
-        assertThat(harness.status(AUTOSCALER).findValues("observedGeneration")).isEmpty();
     }
 }

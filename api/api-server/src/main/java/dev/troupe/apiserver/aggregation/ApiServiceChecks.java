@@ -16,8 +16,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.network.ServiceEndpoints;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
@@ -28,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -48,9 +45,6 @@ public final class ApiServiceChecks implements Reconciler<String> {
     private static final String AVAILABLE = "Available";
     static final String UNREACHABLE = "FailedDiscoveryCheck";
     private static final String MANAGER = "kube-aggregator";
-
-    /** They wait for all nodes, because an older control node would delete them again and again. */
-    private static final Set<String> NEWER_SERVICES = Set.of("v1.metrics.k8s.io", "v1.storagemigration.k8s.io");
 
     private final Aggregator aggregator;
     private final RemoteGroups groups;
@@ -148,11 +142,6 @@ public final class ApiServiceChecks implements Reconciler<String> {
                 writes.add(write(new WriteRequest.Delete(
                         object.key(), null, null, object.header().uid(), null, options())));
             }
-        }
-        if (NEWER_SERVICES.stream().anyMatch(local::containsKey)
-                && !ClusterVersion.nodesWithout(ClusterFeature.KUBERNETES_1_37, context.feed())
-                        .isEmpty()) {
-            local.keySet().removeAll(NEWER_SERVICES);
         }
         local.forEach((name, wanted) -> writes.add(write(
                 new WriteRequest.Create(ResourceKey.clusterScoped(Resources.API_SERVICES, name), wanted, options()))));

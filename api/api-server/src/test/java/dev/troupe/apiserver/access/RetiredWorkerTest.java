@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker whose Node was last reported by Troupe 0.1.0. */
+/** A worker whose Node was last reported by a version that is too old. */
 final class RetiredWorkerTest {
     private static final String STATUS = "/api/v1/nodes/w1/status";
 
@@ -23,14 +23,15 @@ final class RetiredWorkerTest {
                 WorkerFixture worker = new WorkerFixture(server, directory, "w1")) {
             var node = WorkerFixture.object("Node", "", "w1");
             node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
+            node.withArray("/status/declaredFeatures").add("TroupeClusterVersion5");
             server.cluster.put(node);
 
             HttpResponse<String> old = worker.merge(STATUS, ready("\"nodeInfo\":{\"bootID\":\"second\"}"));
             assertThat(old.statusCode()).isEqualTo(403);
-            assertThat(old.body()).contains("runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+            assertThat(old.body()).contains("runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
 
             HttpResponse<String> upgraded =
-                    worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion4\"]"));
+                    worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion6\"]"));
             assertThat(upgraded.statusCode()).as(upgraded.body()).isEqualTo(200);
         }
     }

@@ -64,15 +64,8 @@ final class UpgradeApplyCommand implements Callable<Integer> {
         @Mixin
         private Common common = new Common();
 
-        @Option(
-                names = "--ignore-pool",
-                description =
-                        "Also goes back to a version that cannot mount the volumes in the pool. Their pods then do not start.")
-        private boolean ignoresPool;
-
         @Override
         public Integer call() throws IOException {
-            common.ignoresPool = ignoresPool;
             return common.run(common.read(), true, false);
         }
     }
@@ -96,8 +89,6 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                 paramLabel = "DURATION",
                 description = "How long a node may take to become ready (default: 10m).")
         private String timeout = "10m";
-
-        private boolean ignoresPool;
 
         List<PackageFile> read() throws IOException {
             List<PackageFile> files = new ArrayList<>();
@@ -124,7 +115,7 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                 ChangedIngresses.lines(credentials).forEach(TerminalStream.messages(System.out));
             }
             try (RemoteNodes cluster = new RemoteNodes(credentials)) {
-                new RollingUpgrade(cluster, files, request, ignoresPool, progress).run(nodes);
+                new RollingUpgrade(cluster, files, request, progress).run(nodes);
             }
             return 0;
         }

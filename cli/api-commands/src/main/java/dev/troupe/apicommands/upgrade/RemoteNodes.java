@@ -16,7 +16,6 @@ import dev.troupe.protocol.node.NodeAddress;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
-import dev.troupe.protocol.volume.copy.VolumePlace;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -104,33 +103,6 @@ public final class RemoteNodes implements UpgradeNodes, AutoCloseable {
             throw new IOException("the API on " + node + " gives " + readiness.trouble());
         }
         return readiness.failing();
-    }
-
-    @Override
-    public List<String> claimsInPool(String node) throws IOException {
-        return claimsInPool(read("/api/v1/nodes/" + node), read("/api/v1/persistentvolumes"));
-    }
-
-    /** A volume without a claim cannot leave the pool, and no pod misses it. */
-    static List<String> claimsInPool(JsonNode node, JsonNode volumeList) {
-        List<String> claims = new ArrayList<>();
-        for (JsonNode volume : volumeList.path("items")) {
-            boolean isInPool = VolumePlace.of(volume, node)
-                    .filter(place -> place.store() == VolumePlace.Store.BTRFS || place.isMigrating())
-                    .isPresent();
-            if (isInPool && volume.at("/status/phase").asText().equals("Bound")) {
-                JsonNode claim = volume.at("/spec/claimRef");
-                claims.add(Json.text(claim, "namespace") + '/' + Json.text(claim, "name"));
-            }
-        }
-        return claims;
-    }
-
-    @Override
-    public List<String> newerObjects() throws IOException {
-        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
-            return NewerObjects.find(api);
-        }
     }
 
     @Override

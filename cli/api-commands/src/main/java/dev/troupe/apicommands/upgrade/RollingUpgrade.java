@@ -1,10 +1,11 @@
 package dev.troupe.apicommands.upgrade;
 
+import dev.troupe.protocol.node.OldestRelease;
+import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Node;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Refusal;
 import dev.troupe.protocol.history.JournalMembers;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.PackageFormat;
 import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
@@ -44,17 +45,12 @@ public final class RollingUpgrade {
     /** The package of each node that has passed the survey. */
     private final Map<String, PackageFile> chosen = new HashMap<>();
 
-    private final RollbackChecks rollbackChecks;
 
-    /**
-     * @param request what all nodes do; each gets it with the digest of its own package
-     * @param ignoresPool lets a rollback go on although the older version cannot mount some volumes
-     */
+    /** @param request what all nodes do; each gets it with the digest of its own package */
     public RollingUpgrade(
             UpgradeNodes cluster,
             List<PackageFile> files,
             UpgradeRequest request,
-            boolean ignoresPool,
             UpgradeProgress progress) {
         this.cluster = cluster;
         this.files = files;
@@ -64,7 +60,6 @@ public final class RollingUpgrade {
         Duration timeout = Duration.ofSeconds(request.timeoutSeconds());
         this.stepTimeout = Collections.min(List.of(TIMEOUT, timeout));
         this.longestRestart = timeout.multipliedBy(2).plus(TIMEOUT); // there and back
-        this.rollbackChecks = new RollbackChecks(cluster, ignoresPool, progress, stepTimeout);
     }
 
     /**
@@ -144,7 +139,7 @@ public final class RollingUpgrade {
                 .toList();
     }
 
-    /** A node of 0.1.0 that is away can be left out, because the cluster does not let it become Ready again. */
+    /** A node that is too old and is away can be left out, because the cluster does not let it become Ready again. */
     private static void refuseRetired(List<Node> all, List<String> names) throws IOException {
         List<String> retired = new ArrayList<>();
         for (Node node : all) {
@@ -154,8 +149,8 @@ public final class RollingUpgrade {
             }
         }
         if (!retired.isEmpty()) {
-            throw new IOException("these nodes run Troupe 0.1.0: " + String.join(", ", retired) + ". "
-                    + ClusterVersion.WAY_FROM_RETIRED
+            throw new IOException("these nodes run " + OldestRelease.OLDER + ": " + String.join(", ", retired) + ". "
+                    + OldestRelease.WAY
                     + ".\nNothing was changed. With --node you can leave out nodes that are away.");
         }
     }
@@ -179,7 +174,15 @@ public final class RollingUpgrade {
             throw new IOException(name + " cannot take a package: " + status.obstacle());
         }
         if (request.rollback()) {
-            rollbackChecks.require(node, status);
+            refuseRetiredTarget(name, status.previousVersion());
+        }
+    }
+
+    private static void refuseRetiredTarget(String node, @Nullable String previousVersion) throws IOException {
+        if (previousVersion != null && OldestRelease.isNewerThan(previousVersion)) {
+            throw new IOException(node + " would go back to " + previousVersion + ", and this version runs beside nothing older than "
+                    + OldestRelease.NAME + ". Stop all nodes and restore a backup of " + previousVersion + " with that version, or go back to "
+                    + OldestRelease.NAME + " first and use its troupe command.");
         }
     }
 
@@ -250,9 +253,6 @@ public final class RollingUpgrade {
         } else {
             if (!status.busy()) {
                 awaitWell(node);
-                if (request.rollback()) {
-                    rollbackChecks.require(node, status); // the cluster may have changed since the survey
-                }
                 progress.say(label + (request.rollback() ? "going back" : "sending the package"));
                 status = cluster.begin(
                         node.name(),

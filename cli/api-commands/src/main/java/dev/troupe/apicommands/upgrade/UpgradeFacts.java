@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param nodes all of them
  * @param schema of the database; empty if it cannot be read from here
  * @param exclusivePods as {@code namespace/name}, those that ask to be stopped when their node has no lease
- * @param retiredNodes the names of the Ready nodes that run Troupe 0.1.0
+ * @param retiredNodes the names of the Ready nodes that are too old to run beside this version
  */
 public record UpgradeFacts(
         String installed,

@@ -15,7 +15,7 @@ public interface UpgradeNodes {
      *
      * @param architecture its processor, such as {@code amd64}
      * @param osImage the name and the version of its distribution
-     * @param isRetired whether Troupe 0.1.0 has last reported it
+     * @param isRetired whether the Troupe that has last reported it is too old to run beside this one
      */
     record Node(
             String name, boolean isControl, boolean isReady, String architecture, String osImage, boolean isRetired) {}
@@ -37,12 +37,6 @@ public interface UpgradeNodes {
 
     /** The unhealthy parts of a control node. */
     List<String> failingParts(String node) throws IOException;
-
-    /** The claims, as {@code NAMESPACE/NAME}, whose volumes lie in the node's Btrfs pool, or are entering or leaving it. */
-    List<String> claimsInPool(String node) throws IOException;
-
-    /** The objects that older releases do not understand, each with the fields that they would ignore. */
-    List<String> newerObjects() throws IOException;
 
     UpgradeStatus status(String node) throws IOException;
 

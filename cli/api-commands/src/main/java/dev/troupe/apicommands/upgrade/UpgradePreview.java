@@ -1,12 +1,11 @@
 package dev.troupe.apicommands.upgrade;
 
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.apicommands.upgrade.UpgradeFacts.Node;
 import dev.troupe.protocol.journal.SchemaState;
-import dev.troupe.protocol.node.ClusterVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Says what an upgrade to the installed version would do. */
 public final class UpgradePreview {
@@ -40,7 +39,8 @@ public final class UpgradePreview {
         } else {
             plan.steps();
             plan.clients();
-            plan.wayBack();
+            plan.lines.add("");
+            plan.lines.add("Going back: " + plan.wayBack());
         }
         return List.copyOf(plan.lines);
     }
@@ -94,7 +94,7 @@ public final class UpgradePreview {
                                 + ")");
     }
 
-    /** Nodes from 0.2.0 on work together with those of other versions, if both can use the database. */
+    /** Nodes of two versions work together if neither is too old, and both can use the database. */
     private boolean isRolling() {
         return canShareDatabase() && facts.retiredNodes().isEmpty();
     }
@@ -110,9 +110,9 @@ public final class UpgradePreview {
         String names = String.join(", ", order.stream().map(Node::name).toList());
         lines.add("");
         if (!facts.retiredNodes().isEmpty()) {
-            lines.add("These nodes run Troupe 0.1.0: " + String.join(", ", facts.retiredNodes()) + ". "
-                    + ClusterVersion.WAY_FROM_RETIRED
-                    + ", as these steps do. First read \"From 0.1.0\" in the manual's page on upgrades.");
+            lines.add("These nodes run " + OldestRelease.OLDER + ": " + String.join(", ", facts.retiredNodes()) + ". "
+                    + OldestRelease.WAY
+                    + ". These steps stop all nodes. First read \"From an older release\" in the manual's page on upgrades.");
             lines.add("");
         }
         lines.add("Steps:");
@@ -160,8 +160,8 @@ public final class UpgradePreview {
             return;
         }
         lines.add(
-                "  Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.");
-        lines.add("  Its DNS queries are answered meanwhile, unless the running version has no DNS failover.");
+                "  Containers keep running. Until its node runs again, a pod has no logs and exec.");
+        lines.add("  Its DNS queries are answered meanwhile.");
         namePods(
                 "Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace",
                 facts.exclusivePods());
@@ -174,15 +174,16 @@ public final class UpgradePreview {
         }
     }
 
-    private void wayBack() {
-        Optional<SchemaState> schema = facts.schema();
-        lines.add("");
-        lines.add("Going back: "
-                + (schema.isEmpty()
-                        ? "run this command on a control node, to see whether the database would be migrated"
-                        : canShareDatabase()
-                                ? "possible with the same steps, until you run troupe upgrade finish"
-                                : "only with the backup of step 1, because the database is migrated. What is written"
-                                        + " after the upgrade is lost then"));
+    private String wayBack() {
+        if (!facts.retiredNodes().isEmpty()) {
+            return "only with a backup that the old version has written. What is written after the upgrade is lost then";
+        }
+        if (facts.schema().isEmpty()) {
+            return "run this command on a control node, to see whether the database would be migrated";
+        }
+        if (canShareDatabase()) {
+            return "possible with the same steps, until you run troupe upgrade finish";
+        }
+        return "only with the backup of step 1, because the database is migrated. What is written after the upgrade is lost then";
     }
 }

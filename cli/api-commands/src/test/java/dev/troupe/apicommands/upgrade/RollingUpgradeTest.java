@@ -35,7 +35,6 @@ class RollingUpgradeTest {
 
     private final Cluster cluster = new Cluster();
     private List<PackageFile> files = List.of(new PackageFile(Path.of("new.deb"), PackageFormat.DEB, DIGEST));
-    private boolean ignoresPool;
 
     private void run(boolean rollback, String... nodes) throws IOException {
         ManualClock clock = new ManualClock();
@@ -43,7 +42,6 @@ class RollingUpgradeTest {
                         cluster,
                         files,
                         new UpgradeRequest(DIGEST, rollback, false, 60),
-                        ignoresPool,
                         new UpgradeProgress(_ -> {}, clock, clock::advance))
                 .run(List.of(nodes));
     }
@@ -74,72 +72,30 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void aNodeOf010IsRefusedBeforeAnythingChanges() {
+    void aRetiredNodeIsRefusedBeforeAnythingChanges() {
         cluster.retired = "a";
         assertThatThrownBy(() -> run(false))
-                .hasMessageContainingAll("run Troupe 0.1.0: a.", "through 0.2.0 or 0.3.0", "Nothing was changed");
-        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run Troupe 0.1.0: a.");
+                .hasMessageContainingAll("run a Troupe older than 0.4.0: a.", "Stop all nodes", "or upgrade node by node to 0.4.0 first", "Nothing was changed");
+        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run a Troupe older than 0.4.0: a.");
         assertThat(cluster.jobs).isEmpty();
     }
 
     @Test
-    void aNodeOf010ThatIsAwayCanBeLeftOut() throws IOException {
+    void aRetiredNodeThatIsAwayCanBeLeftOut() throws IOException {
         cluster.retired = "a";
         cluster.away = "a";
-        assertThatThrownBy(() -> run(false)).hasMessageContaining("run Troupe 0.1.0: a.");
+        assertThatThrownBy(() -> run(false)).hasMessageContaining("run a Troupe older than 0.4.0: a.");
         run(false, "c1", "c2", "c3");
         assertThat(cluster.restarts).containsExactly("c2", "c3", "c1");
     }
 
-    @ParameterizedTest
-    @CsvSource({"0.3.0,false", "0.10.0,false", "0.2.0,true"})
-    void goesBackWithVolumesInThePoolIfTheVersionReadsItOrTheUserInsists(String version, boolean insists)
-            throws IOException {
-        cluster.previousVersion = version;
-        cluster.pooled = Map.of("c1", List.of("shop/data"));
-        run(false);
-        ignoresPool = insists;
-        run(true);
-        assertThat(cluster.upgraded).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0.2.0, a", "0.3.0, c1"})
-    void objectsThatNeedThisReleaseAreNamedBeforeAnyNodeGoesBack(String version, String node) throws IOException {
-        cluster.previousVersion = version;
-        cluster.newer = List.of("ClusterTrustBundle partners", "HorizontalPodAutoscaler shop/web (spec.minReplicas)");
-        run(false);
-        ignoresPool = true;
-
-        assertThatThrownBy(() -> run(true, node))
-                .hasMessageContainingAll(
-                        node + " would go back to " + version + ", but these objects need 0.4.0:",
-                        "  ClusterTrustBundle partners\n  HorizontalPodAutoscaler shop/web (spec.minReplicas)\n",
-                        "Nothing was changed");
-        assertThat(cluster.upgraded).hasSize(4);
-    }
-
     @Test
-    void goesBackWithNewerObjectsIfTheVersionKnowsThem() throws IOException {
-        cluster.previousVersion = "0.4.0";
-        cluster.newer = List.of("ClusterTrustBundle partners");
-        run(false);
-        run(true);
-        assertThat(cluster.upgraded).isEmpty();
-    }
-
-    @Test
-    void aVolumeThatTheOlderVersionCannotMountIsFoundBeforeAnyNodeGoesBack() throws IOException {
-        cluster.previousVersion = "0.2.0";
-        cluster.pooled = Map.of("c1", List.of("shop/data"));
+    void noNodeGoesBackToARetiredVersion() throws IOException {
+        cluster.previousVersion = "0.3.0";
         run(false);
         assertThatThrownBy(() -> run(true))
-                .hasMessageContainingAll("c1 would go back to 0.2.0", "shop/data", "Nothing was changed");
+                .hasMessageContainingAll("a would go back to 0.3.0", "Stop all nodes", "go back to 0.4.0 first", "Nothing was changed");
         assertThat(cluster.upgraded).hasSize(4);
-
-        cluster.pooled = Map.of();
-        run(true);
-        assertThat(cluster.upgraded).isEmpty();
     }
 
     @Test
@@ -216,9 +172,7 @@ class RollingUpgradeTest {
         String failing = "";
         String retired = "";
         String away = "";
-        String previousVersion = "0.3.0";
-        Map<String, List<String>> pooled = Map.of();
-        List<String> newer = List.of();
+        String previousVersion = "0.4.0";
         int tolerated = 1;
         private int silentAnswers;
 
@@ -274,16 +228,6 @@ class RollingUpgradeTest {
                     upgraded.containsKey(node),
                     previousVersion,
                     jobs.get(node));
-        }
-
-        @Override
-        public List<String> claimsInPool(String node) {
-            return pooled.getOrDefault(node, List.of());
-        }
-
-        @Override
-        public List<String> newerObjects() {
-            return newer;
         }
 
         @Override

@@ -46,8 +46,8 @@ class UpgradePreviewTest {
 
             What clients notice:
               The API does not answer from the stop until the first control node runs again. Watches resume then.
-              Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.
-              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
+              Containers keep running. Until its node runs again, a pod has no logs and exec.
+              Its DNS queries are answered meanwhile.
               Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace: shop/db-0
 
             Going back: only with the backup of step 1, because the database is migrated. What is written after the\
@@ -75,8 +75,8 @@ class UpgradePreviewTest {
 
             What clients notice:
               The API answers all the time. Watches through a node that stops resume at another one.
-              Containers keep running. Until its node runs again, a pod has no logs and exec, and before 0.3.0 no Ingress.
-              Its DNS queries are answered meanwhile, unless the running version has no DNS failover.
+              Containers keep running. Until its node runs again, a pod has no logs and exec.
+              Its DNS queries are answered meanwhile.
 
             Going back: possible with the same steps, until you run troupe upgrade finish""");
     }
@@ -155,29 +155,29 @@ class UpgradePreviewTest {
                        "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"%s"}]}},
                       {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.2.0"}},
                        "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"True"}],
-                                 "declaredFeatures":["TroupeClusterVersion4"]}}]}""".formatted(readiness));
+                                 "declaredFeatures":["TroupeClusterVersion6"]}}]}""".formatted(readiness));
         UpgradeFacts facts = UpgradeReader.facts(nodes, Json.object(), true, Optional.of(CURRENT), _ -> false);
         return String.join("\n", UpgradePreview.lines(facts));
     }
 
     @Test
-    void besideANodeOf010AllNodesStop() {
+    void besideARetiredNodeAllNodesStop() {
         assertThat(planBesideAnOldNode("True"))
                 .contains(
-                        "These nodes run Troupe 0.1.0: old. ",
-                        "goes through 0.2.0 or 0.3.0",
+                        "These nodes run a Troupe older than 0.4.0: old. ",
+                        "or upgrade node by node to 0.4.0 first",
                         "database: schema 6, stays\n",
                         "  3. troupe up, which starts old, new\n",
                         "  All pods end with troupe down",
-                        "Going back: possible with the same steps")
+                        "Going back: only with a backup that the old version has written")
                 .doesNotContain("one node after the other");
     }
 
     @Test
-    void aNodeOf010ThatIsAwayDoesNotStopTheOthers() {
+    void aRetiredNodeThatIsAwayDoesNotStopTheOthers() {
         assertThat(planBesideAnOldNode("Unknown"))
                 .contains("one node after the other")
-                .doesNotContain("0.1.0");
+                .doesNotContain("older than");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.protocol.node.ClusterFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Authority;
@@ -28,7 +29,6 @@ import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
@@ -251,11 +251,11 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
     }
 
-    /** The last release of 0.1.0 sends the same request as 0.2.0. It is refused when it reports its Node. */
+    /** An old worker whose request does not show its version is refused when it reports its Node. */
     private static void checkRelease(JoinRequest request) {
-        if (!request.followsNetwork()) {
-            throw ApiException.badRequest("this machine has Troupe 0.1.0; install the cluster's version on it. "
-                    + ClusterVersion.WAY_FROM_RETIRED);
+        if (!request.version().has(ClusterFeature.BASE)) {
+            throw ApiException.badRequest("this machine has " + OldestRelease.OLDER + "; install the cluster's version on it. "
+                    + OldestRelease.WAY);
         }
     }
 

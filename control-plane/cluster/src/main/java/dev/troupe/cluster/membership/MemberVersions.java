@@ -1,5 +1,6 @@
 package dev.troupe.cluster.membership;
 
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
 import java.io.IOException;
@@ -12,17 +13,17 @@ public final class MemberVersions {
     private MemberVersions() {}
 
     /**
-     * Ends the start of a control node that has met one of Troupe 0.1.0.
+     * Ends the start of a control node that has met one that is older than the {@link OldestRelease}.
      *
      * @param cluster the gossip cluster, of which this node is a member
-     * @throws IOException if a member runs that version
+     * @throws IOException if a member runs such a version
      */
     public static void refuseRetired(Cluster cluster) throws IOException {
         for (Member member : cluster.state().getMembers()) {
             boolean isGone = member.status() == MemberStatus.down() || member.status() == MemberStatus.exiting();
             if (!isGone && !ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.BASE)) {
                 throw new IOException("the control node at "
-                        + member.address().host().get() + " runs Troupe 0.1.0. " + ClusterVersion.WAY_FROM_RETIRED);
+                        + member.address().host().get() + " runs " + OldestRelease.OLDER + ". " + OldestRelease.WAY);
             }
         }
     }

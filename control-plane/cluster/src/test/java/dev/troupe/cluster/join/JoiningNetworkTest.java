@@ -3,6 +3,7 @@ package dev.troupe.cluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.troupe.protocol.node.ClusterVersion;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.pki.BootstrapTokenSecret;
@@ -48,22 +49,22 @@ class JoiningNetworkTest {
                         InstantSource.system()));
     }
 
-    private static JoinRequest request(String address, boolean followsNetwork) {
+    private static JoinRequest request(String address, ClusterVersion version) {
         String signing = SigningRequest.create("k02").pem();
-        return new JoinRequest("k02", List.of("worker"), List.of(address), signing, "", followsNetwork);
+        return new JoinRequest("k02", List.of("worker"), List.of(address), signing, "", version);
     }
 
     @Test
-    void aMachineOf010IsRefused() {
-        JoinRequest older = request("192.0.2.2", false);
+    void aRetiredMachineIsRefused() {
+        JoinRequest older = request("192.0.2.2", new ClusterVersion(5));
         for (NodeJoinHandler other : List.of(
                 handler(PLAIN),
                 handler(PLAIN.with(ClusterNetwork.Encryption.WIREGUARD)),
                 handler(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/108")),
                 handler(PLAIN, "pod-network"))) {
             assertThatThrownBy(() -> other.admit(older, TOKEN))
-                    .hasMessageContainingAll("has Troupe 0.1.0", "through 0.2.0 or 0.3.0");
-            assertThat(other.admit(request("192.0.2.2", true), TOKEN).podSubnet())
+                    .hasMessageContainingAll("has a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
+            assertThat(other.admit(request("192.0.2.2", ClusterVersion.CURRENT), TOKEN).podSubnet())
                     .isEqualTo("10.17.1.0/24");
         }
     }
@@ -82,7 +83,7 @@ class JoiningNetworkTest {
                 {"apiVersion": "networking.k8s.io/v1", "kind": "ServiceCIDR", "metadata": {"name": "more"},
                  "spec": {"cidrs": ["203.0.113.0/24"]}}"""));
 
-        assertThatThrownBy(() -> handler(PLAIN).admit(request("203.0.113.5", true), TOKEN))
+        assertThatThrownBy(() -> handler(PLAIN).admit(request("203.0.113.5", ClusterVersion.CURRENT), TOKEN))
                 .hasMessageContaining("is in the range of Services, 203.0.113.0/24");
     }
 }

@@ -32,14 +32,14 @@ class MemberVersionsTest {
     }
 
     @Test
-    void refusesAMemberOf010() {
-        assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches"))
-                .hasMessageContainingAll("at 127.0.0.1 runs Troupe 0.1.0", "through 0.2.0 or 0.3.0");
+    void refusesARetiredMember() {
+        assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion5"))
+                .hasMessageContainingAll("at 127.0.0.1 runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
     }
 
     @Test
-    void acceptsAMemberOf020() {
-        assertThatCode(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion4"))
+    void acceptsAMemberOfTheLastRelease() {
+        assertThatCode(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion6"))
                 .doesNotThrowAnyException();
     }
 }

@@ -263,11 +263,10 @@ class LostNodePodsTest extends LifecycleHarness {
         cluster.create(replica("days", "node-1")
                 .annotation(StopAfter.ANNOTATION, "0d")
                 .annotation(ExclusivePods.ANNOTATION, "true"));
-        cluster.create(replica("seconds", "node-1").annotation(StopAfter.ANNOTATION, "0s"));
         lose("node-1");
         fenced.put("node-1", clock.instant());
         pass(60);
-        assertThat(pods()).contains("days").doesNotContain("seconds");
+        assertThat(pods()).contains("days");
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.troupe.api.gates;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -34,25 +33,20 @@ record FieldPath(List<Step> steps) {
     }
 
     boolean isIn(JsonNode object) {
-        return hasValue(object, _ -> true);
+        return isIn(object, 0);
     }
 
-    /** Whether the field occurs with a value that passes the test. */
-    boolean hasValue(JsonNode object, Predicate<JsonNode> test) {
-        return hasValue(object, test, 0);
-    }
-
-    private boolean hasValue(JsonNode node, Predicate<JsonNode> test, int at) {
+    private boolean isIn(JsonNode node, int at) {
         Step step = steps.get(at);
         JsonNode value = node.path(step.field());
         if (at == steps.size() - 1) {
-            return !value.isMissingNode() && test.test(value);
+            return !value.isMissingNode();
         }
         if (!step.each()) {
-            return hasValue(value, test, at + 1);
+            return isIn(value, at + 1);
         }
         for (JsonNode element : value) {
-            if (hasValue(element, test, at + 1)) {
+            if (isIn(element, at + 1)) {
                 return true;
             }
         }

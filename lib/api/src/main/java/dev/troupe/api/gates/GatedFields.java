@@ -29,18 +29,18 @@ public final class GatedFields {
 
     private static List<FieldPath> paths(SpecialFields fields) {
         List<FieldPath> paths = new ArrayList<>();
-        inPodSpec(fields, POD_SPEC).forEach(path -> paths.add(FieldPath.of(path)));
+        inPodSpec(fields).forEach(path -> paths.add(FieldPath.of(path)));
         fields.gated().forEach(path -> paths.add(FieldPath.of(path)));
         return List.copyOf(paths);
     }
 
     /** Returns where fields of a pod's spec lie in the objects of a kind, or nothing if these contain no pod. */
-    static List<String> inPodSpec(SpecialFields fields, List<String> paths) {
+    private static List<String> inPodSpec(SpecialFields fields) {
         if (fields.podTemplate() == null) {
             return List.of();
         }
         String pod = fields.podTemplate().stream().map(field -> field + '.').collect(Collectors.joining());
-        return paths.stream().map(path -> pod + "spec." + path).toList();
+        return POD_SPEC.stream().map(path -> pod + "spec." + path).toList();
     }
 
     /**

@@ -36,14 +36,6 @@ public final class VolumeView {
         return names;
     }
 
-    /** Returns whether {@code projected} has a source {@code clusterTrustBundle} or {@code podCertificate}. */
-    public boolean projectsCertificates() {
-        return tree.path("projected")
-                .path("sources")
-                .valueStream()
-                .anyMatch(source -> source.has("clusterTrustBundle") || source.has("podCertificate"));
-    }
-
     /** The source {@code hostPath}, as a PersistentVolume has it too; empty for volumes of other types. */
     public ObjectNode copyHostPath() {
         return ViewFields.copyObject(tree.path("hostPath"));

@@ -1,5 +1,8 @@
 package dev.troupe.protocol.join;
 
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -16,8 +19,7 @@ import java.util.List;
  * @param certificateRequest PKCS#10 in PEM; the private key stays on the machine
  * @param certificate the certificate in PEM that a node whose address changes has for the request's key; empty for a
  *     new machine
- * @param followsNetwork whether the machine's release may join. The flag is false only from the first two releases
- *     of 0.1.0, which are refused
+ * @param version that of the machine's Troupe
  */
 public record JoinRequest(
         String name,
@@ -25,7 +27,7 @@ public record JoinRequest(
         List<String> addresses,
         String certificateRequest,
         String certificate,
-        boolean followsNetwork) {
+        ClusterVersion version) {
     /** The path of the HTTP request. */
     public static final String PATH = "/troupe/join";
 
@@ -43,7 +45,7 @@ public record JoinRequest(
     /** A request of this release. */
     public JoinRequest(
             String name, List<String> roles, List<String> addresses, String certificateRequest, String certificate) {
-        this(name, roles, addresses, certificateRequest, certificate, true);
+        this(name, roles, addresses, certificateRequest, certificate, ClusterVersion.CURRENT);
     }
 
     /** The request of a new machine. */
@@ -67,14 +69,25 @@ public record JoinRequest(
                 texts(body, "addresses"),
                 text(body, "certificateRequest"),
                 Json.text(body, "certificate"),
-                body.path("followsNetwork").asBoolean());
+                version(body));
+    }
+
+    /** Releases without {@link ClusterFeature#AFTER_0_4} send no number. The last ones set a flag, and cannot be told apart. */
+    private static ClusterVersion version(JsonNode body) {
+        if (body.path("clusterVersion").isInt()) {
+            return new ClusterVersion(body.path("clusterVersion").asInt());
+        }
+        return body.path("followsNetwork").asBoolean() ? OldestRelease.CLUSTER_VERSION : ClusterVersion.UNDECLARED;
     }
 
     /** The body of the request. */
     public JsonNode toJson() {
         ObjectNode body = (ObjectNode) Json.toTree(this);
-        if (!followsNetwork) {
-            body.remove("followsNetwork");
+        body.remove("version");
+        body.put("clusterVersion", version.number());
+        // A control node without ClusterFeature.AFTER_0_4 refuses a request that lacks this flag.
+        if (version.has(ClusterFeature.BASE)) {
+            body.put("followsNetwork", true);
         }
         return certificate.isEmpty() ? body.without("certificate") : body;
     }

@@ -1,9 +1,6 @@
 package dev.troupe.protocol.node;
 
-import dev.troupe.api.Resources;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -15,14 +12,10 @@ import java.util.stream.Stream;
  * {@link #CURRENT} if it adds anything that an older node would ignore or misread.
  */
 public record ClusterVersion(int number) {
-    public static final ClusterVersion CURRENT = new ClusterVersion(6);
+    public static final ClusterVersion CURRENT = new ClusterVersion(7);
 
-    /** Ends each message that refuses a node of 0.1.0. */
-    public static final String WAY_FROM_RETIRED = "A rolling upgrade from Troupe 0.1.0 goes through 0.2.0 or 0.3.0."
-            + " You can also stop all nodes, and then start them with the new version";
-
-    /** Stands for all that declare no number: the releases of 0.1.0, and Nodes that no agent of Troupe has reported. */
-    private static final ClusterVersion UNDECLARED = new ClusterVersion(3);
+    /** Stands for all that declare no number: the first releases, and Nodes that no agent of Troupe has reported. */
+    public static final ClusterVersion UNDECLARED = new ClusterVersion(3);
 
     private static final String PREFIX = "TroupeClusterVersion";
     private static final Pattern DECLARATION = Pattern.compile(PREFIX + "\\d{1,6}");
@@ -49,27 +42,11 @@ public record ClusterVersion(int number) {
     }
 
     /**
-     * Returns whether Troupe 0.1.0 has last reported this Node. That version may not run beside this one. The machine may be away,
-     * or may have been upgraded since.
+     * Returns whether a Troupe older than the {@link OldestRelease} has last reported this Node. The machine may be away, or may
+     * have been upgraded since, as in a stopped cluster that starts with this version.
      */
     public static boolean isRetired(NodeView node) {
-        return isTooOldFor(ClusterFeature.BASE, node);
-    }
-
-    /**
-     * Returns the sorted names of the Nodes whose Troupe lacks a feature, also if their machines are away. A Node that Troupe has
-     * never reported is not among them.
-     */
-    public static List<String> nodesWithout(ClusterFeature feature, ChangeFeed feed) {
-        return feed.list(FeedFilter.of(Resources.NODES)).objects().stream()
-                .filter(node -> isTooOldFor(feature, node.asNode()))
-                .map(node -> node.key().name())
-                .toList();
-    }
-
-    /** Returns whether a Troupe that lacks the feature has last reported this Node. */
-    public static boolean isTooOldFor(ClusterFeature feature, NodeView node) {
-        return node.status().kubeletVersion().endsWith("-troupe") && !of(node).has(feature);
+        return node.status().kubeletVersion().endsWith("-troupe") && !of(node).has(ClusterFeature.BASE);
     }
 
     /** What all of them can do. */

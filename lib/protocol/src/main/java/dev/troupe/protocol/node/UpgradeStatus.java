@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why the node cannot begin an upgrade; empty if it can
  * @param installed the SHA-256 digest of the program's package; empty unless an upgrade has installed it
  * @param canGoBack whether the node has kept the program before this package
- * @param previousVersion the version of that program, as {@code 0.2.0}; null if it is unknown, or the node is older than 0.4.0
+ * @param previousVersion the version of that program, as {@code 1.2.3}; null if it is unknown
  * @param job the latest upgrade or rollback; null if there was none
  */
 public record UpgradeStatus(
@@ -54,16 +54,6 @@ public record UpgradeStatus(
         public boolean isFinal() {
             return compareTo(DONE) >= 0;
         }
-    }
-
-    /** Whether a rollback leads to a version that cannot mount the volumes in the Btrfs pool. */
-    public boolean previousLacksPool() {
-        return previousVersion != null && previousVersion.matches("0\\.[12]\\..*");
-    }
-
-    /** Whether a rollback leads to a version that does not understand the kinds and fields of Kubernetes 1.37. */
-    public boolean previousLacksNewerApi() {
-        return previousVersion != null && previousVersion.matches("0\\.[123]\\..*");
     }
 
     /** Whether a job is in progress. */

@@ -53,12 +53,11 @@ public final class ExclusivePods {
 
     /** The time without a lease after which the pod has certainly been stopped; empty if it may still run. */
     public static Optional<Duration> certainlyStoppedAfter(StoredObject pod, ChangeFeed feed) {
-        boolean hasDays = pod.metadata().annotation(StopAfter.ANNOTATION).contains("d");
-        ClusterFeature needed = hasDays ? ClusterFeature.STOP_AFTER_DAYS : ClusterFeature.BASE;
-        boolean understood = (!hasDays && pod.metadata().annotation(ANNOTATION).equals("true"))
+        // All versions know the other annotation. A machine that is away may still run one that misreads a time.
+        boolean understood = !pod.metadata().annotations().containsKey(StopAfter.ANNOTATION)
                 || feed.find(ResourceKey.clusterScoped(
                                 Resources.NODES, pod.header().nodeName()))
-                        .filter(node -> ClusterVersion.of(node.asNode()).has(needed))
+                        .filter(node -> ClusterVersion.of(node.asNode()).has(ClusterFeature.BASE))
                         .isPresent();
         return askedTime(pod.view()).filter(time -> understood && PodMobility.of(pod, feed) == PodMobility.MOVABLE);
     }

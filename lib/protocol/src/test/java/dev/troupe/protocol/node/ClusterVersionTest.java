@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterVersionTest {
-    /** The first three are what the releases before 0.2.0 declare. */
+    /** The first three are what the first releases declare. */
     @ParameterizedTest
     @CsvSource({
         "control name-a, 3",
@@ -32,10 +32,16 @@ class ClusterVersionTest {
         assertThat(ClusterVersion.NODE_FEATURES).isSorted().contains("RestartAllContainersOnContainerExits");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.1.0-SNAPSHOT, true", "0.3.12+1.gabc, true", "0.4.0, false", "0.10.0, false", "1.0.0, false", "main, false"})
+    void comparesAVersionWithTheOldestRelease(String version, boolean isOlder) {
+        assertThat(OldestRelease.isNewerThan(version)).isEqualTo(isOlder);
+    }
+
     @Test
     void oneOlderNodeHoldsAFeatureBack() {
-        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(5)));
-        assertThat(mixed.has(ClusterFeature.VOLUME_GROUPS)).isTrue();
-        assertThat(mixed.has(ClusterFeature.POOL_REPORTS)).isFalse();
+        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(6)));
+        assertThat(mixed.has(ClusterFeature.BASE)).isTrue();
+        assertThat(mixed.has(ClusterFeature.AFTER_0_4)).isFalse();
     }
 }

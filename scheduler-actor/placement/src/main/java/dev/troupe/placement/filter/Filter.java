@@ -22,8 +22,7 @@ public interface Filter {
             new VolumeBinding(),
             new PodTopologySpread(),
             new InterPodAffinity(),
-            new DynamicResourcesFit(),
-            new NodeDeclaredFeatures());
+            new DynamicResourcesFit());
 
     /** Whether the rule can exclude any node for this pod. */
     default boolean concerns(PodInfo pod, NodeTable nodes) {

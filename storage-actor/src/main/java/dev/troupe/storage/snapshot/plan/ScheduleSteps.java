@@ -95,13 +95,13 @@ public final class ScheduleSteps {
         return isLeft ? new StorageStep.Delete(object) : StorageStep.NOTHING;
     }
 
-    /** The pool becomes the default when all nodes are upgraded, so that an upgrade can be rolled back until then. */
+    /** The pool is the default for a volume that is a file. */
     public static boolean wantsPool(StoredObject claim, boolean isFile, StorageObjects objects) {
         Map<String, String> ofClass = objects.classOf(claim)
                 .map(found -> found.metadata().annotations())
                 .orElse(Map.of());
         return new VolumePolicy(claim.metadata().annotations(), ofClass)
-                .wantsPool(isFile && CopyGroup.isSupported(objects.list(Resources.NODES, "")));
+                .wantsPool(isFile);
     }
 
     /** The reasons of the claim's warnings, by their messages. */
@@ -164,7 +164,6 @@ public final class ScheduleSteps {
         Optional<CopyGroup> copyGroup = CopyGroup.of(
                 local,
                 group,
-                objects.list(Resources.NODES, ""),
                 other -> Optional.ofNullable(steps.get(other.volumeName()))
                         .flatMap(ScheduleSteps::schedule)
                         .map(VolumePolicy.Schedule::every));

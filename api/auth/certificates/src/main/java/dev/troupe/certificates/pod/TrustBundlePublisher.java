@@ -16,8 +16,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.join.CaRotationKeys;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.StoredObject;
@@ -36,7 +34,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maintains {@link OwnTrustBundles} and the CA for pods, while all Nodes know trust bundles. The keys are those of the bundles. */
+/** Maintains {@link OwnTrustBundles} and the CA for pods. The keys are those of the bundles. */
 public final class TrustBundlePublisher implements Reconciler<ResourceKey> {
     static final String POD_SIGNER_ROLE = "pod-certificate-signer";
 
@@ -49,8 +47,7 @@ public final class TrustBundlePublisher implements Reconciler<ResourceKey> {
     private final ControlNodeCipher cipher;
     private final ObjectWriter apiServerWriter;
     private final ObjectWriter podWriter;
-    private final Set<String> newNodes = new HashSet<>();
-    private final Set<String> oldNodes = new HashSet<>();
+    private final Set<String> nodes = new HashSet<>();
 
     private TrustBundlePublisher(Controller.Context context, Supplier<String> clusterCa, ControlNodeCipher cipher) {
         this.context = context;
@@ -94,18 +91,16 @@ public final class TrustBundlePublisher implements Reconciler<ResourceKey> {
 
     private void nodeChanged(Change change) {
         String name = change.object().key().name();
-        newNodes.remove(name);
-        oldNodes.remove(name);
-        if (change.type() != Change.Type.DELETED) {
-            boolean isOld = ClusterVersion.isTooOldFor(
-                    ClusterFeature.KUBERNETES_1_37, change.object().asNode());
-            (isOld ? oldNodes : newNodes).add(name);
+        if (change.type() == Change.Type.DELETED) {
+            nodes.remove(name);
+        } else {
+            nodes.add(name);
         }
     }
 
     /** A cluster without any Node is still being founded, and may lack the roles that allow these writes. */
     private boolean mayPublish() {
-        return oldNodes.isEmpty() && !newNodes.isEmpty();
+        return !nodes.isEmpty();
     }
 
     @Override

@@ -42,14 +42,14 @@ class NodeHealthPlanTest {
     }
 
     @Test
-    void aNodeOf010GetsNoPodsUntilItIsUpgraded() {
+    void aRetiredNodeGetsNoPodsUntilItIsUpgraded() {
         ObjectNode node = tree("Unknown", "[]");
         node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
         assertThat(taints(Objects.requireNonNull(
                         NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
                 .containsExactly("node.kubernetes.io/not-ready:NoSchedule");
 
-        node.withArray("/status/declaredFeatures").add("TroupeClusterVersion4");
+        node.withArray("/status/declaredFeatures").add("TroupeClusterVersion6");
         assertThat(NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))
                 .isNull();
     }

@@ -2,8 +2,6 @@ package dev.troupe.protocol.volume.copy;
 
 import dev.troupe.api.view.ConditionView;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import java.util.Optional;
 
 /**
@@ -17,10 +15,10 @@ public record PoolTrouble(String reason, String message) {
     public static final String NOT_MOUNTED = "NotMounted";
     public static final String NEARLY_FULL = "NearlyFull";
 
-    /** What a Node reports. A node that has gone back to an older version no longer clears its condition. */
+    /** What a Node reports. */
     public static Optional<PoolTrouble> of(NodeView node) {
         ConditionView condition = node.status().condition(CONDITION);
-        return condition.isTrue() && ClusterVersion.of(node).has(ClusterFeature.POOL_REPORTS)
+        return condition.isTrue()
                 ? Optional.of(new PoolTrouble(condition.reason(), condition.message()))
                 : Optional.empty();
     }

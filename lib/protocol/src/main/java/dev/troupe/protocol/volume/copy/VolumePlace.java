@@ -3,8 +3,6 @@ package dev.troupe.protocol.volume.copy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,12 +49,9 @@ public record VolumePlace(Store store, boolean isMigrating, String obstacle) {
         obstacle = obstacle.substring(0, Math.min(obstacle.length(), MAX_OBSTACLE_LENGTH));
     }
 
-    /** By the names of volumes. A node that has gone back to an older version no longer corrects its list. */
+    /** By the names of volumes. */
     public static Map<String, VolumePlace> on(NodeView node) {
         Map<String, VolumePlace> places = new HashMap<>();
-        if (!ClusterVersion.of(node).has(ClusterFeature.POOL_REPORTS)) {
-            return places;
-        }
         for (String line : node.metadata().annotation(NODE_KEY).lines().toList()) {
             String[] words = line.split(" ", 4);
             if (words.length < 3 || !List.of(MIGRATING, RESTING).contains(words[2])) {
