@@ -1,5 +1,6 @@
 package dev.troupe.cli.join;
 
+import dev.troupe.protocol.node.OldestRelease;
 import java.util.regex.Pattern;
 import java.util.regex.Matcher;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,5 +1,6 @@
 package dev.troupe.cluster.join;
 
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.node.ClusterFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
