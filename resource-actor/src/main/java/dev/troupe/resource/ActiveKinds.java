@@ -53,8 +53,8 @@ final class ActiveKinds {
         ResourceStrategy strategy = definition.isCustom()
                 ? new CustomStrategy(definition)
                 : rules.getOrDefault(resource, ResourceStrategy.PASSIVE);
-        ObjectEngine engine = new ObjectEngine(
-                definition, strategy, () -> UUID.randomUUID().toString());
+        ObjectEngine engine =
+                new ObjectEngine(definition, strategy, () -> UUID.randomUUID().toString());
         return new ActiveKind(definition, engine, controllers.get(resource), controllerContext);
     }
 }

@@ -1,6 +1,5 @@
 package dev.troupe.admission;
 
-import dev.troupe.protocol.node.OldestRelease;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
@@ -8,6 +7,7 @@ import dev.troupe.api.patch.MergePatch;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.object.StoredObject;
 
 /** Keeps a worker older than the {@link OldestRelease} from becoming Ready, because it would ignore much of what this version asks of a node. */
@@ -25,7 +25,7 @@ final class RetiredNodes {
             throw NodeRestriction.refused(
                     key,
                     "this node runs " + OldestRelease.OLDER + "; stop it, and install the cluster's version. "
- + OldestRelease.WAY);
+                            + OldestRelease.WAY);
         }
     }
 }

@@ -42,9 +42,9 @@ class VolumeCopyMetricsTest {
     @CsvSource({"True,1", "False,0"})
     void aPoolFailsWhileItsNodeSaysSo(String status, int value) throws Exception {
         try (ServerFixture server = new ServerFixture()) {
-            server.cluster.put(ResourceKey.clusterScoped(Resources.NODES, "n2"), WrittenHistory.yaml("""
-                    {status: {conditions: [{type: VolumePoolFailed, status: '%s'}]}}""".formatted(
-                            status)));
+            server.cluster.put(
+                    ResourceKey.clusterScoped(Resources.NODES, "n2"), WrittenHistory.yaml("""
+                    {status: {conditions: [{type: VolumePoolFailed, status: '%s'}]}}""".formatted(status)));
             assertThat(server.get("/metrics").body()).contains("troupe_volume_pool_failed{node=\"n2\"} " + value);
         }
     }

@@ -1,8 +1,5 @@
 package dev.troupe.cli.join;
 
-import dev.troupe.protocol.node.OldestRelease;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
@@ -16,6 +13,7 @@ import dev.troupe.pki.client.RestRequest;
 import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.node.OldestRelease;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -23,6 +21,8 @@ import java.net.http.HttpConnectTimeoutException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Sends this machine's request to join a cluster. */

@@ -2,14 +2,14 @@ package dev.troupe.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.node.OldestRelease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The scripts of the packages refuse to replace a running node that is too old. */
 class PackageScriptsTest {
     private static final Path PACKAGING = Path.of("../packaging");
-    private static final String REFUSAL = "A Troupe older than " + OldestRelease.NAME + " runs here. " + OldestRelease.WAY + ".";
+    private static final String REFUSAL =
+            "A Troupe older than " + OldestRelease.NAME + " runs here. " + OldestRelease.WAY + ".";
 
     @TempDir
     Path installation;
@@ -33,7 +34,8 @@ class PackageScriptsTest {
         String script = Files.readString(PACKAGING.resolve(file));
         int start = script.indexOf("\noldest=");
         String check = script.substring(start, script.indexOf("\ndone\n", start)) + "\ndone";
-        return check.replace("\"$target\"", installation.toString()).replace("/usr/lib/troupe", installation.toString());
+        return check.replace("\"$target\"", installation.toString())
+                .replace("/usr/lib/troupe", installation.toString());
     }
 
     @ParameterizedTest
@@ -43,7 +45,14 @@ class PackageScriptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1.0, true, true", "0.3.0+1.gabc, true, true", "0.3.0, false, false", "0.4.0, true, false", "0.4.0+1.gabc, true, false", "0.10.0, true, false"})
+    @CsvSource({
+        "0.1.0, true, true",
+        "0.3.0+1.gabc, true, true",
+        "0.3.0, false, false",
+        "0.4.0, true, false",
+        "0.4.0+1.gabc, true, false",
+        "0.10.0, true, false"
+    })
     void refusesOnlyAnOlderNodeThatRuns(String installed, boolean nodeRuns, boolean isRefused) throws IOException {
         Files.createFile(installation.resolve("cli-" + installed + ".jar"));
         String preinst = "set -- upgrade " + installed + "; . " + PACKAGING.resolve("debian/preinst");

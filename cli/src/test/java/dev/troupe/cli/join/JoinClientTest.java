@@ -40,8 +40,7 @@ class JoinClientTest {
                 ApiException.tooManyRequests("too many", 1),
                 ApiException.badRequest("the final answer")));
 
-        assertThatThrownBy(() -> join(37))
-                .hasMessageContaining("the final answer");
+        assertThatThrownBy(() -> join(37)).hasMessageContaining("the final answer");
     }
 
     @Test
@@ -49,7 +48,8 @@ class JoinClientTest {
         answers.add(ApiException.badRequest("the request has arrived"));
 
         assertThatThrownBy(() -> join(36))
-                .hasMessageContainingAll("runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
+                .hasMessageContainingAll(
+                        "runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
         assertThat(answers).hasSize(1);
     }
 

@@ -2,11 +2,11 @@ package dev.troupe.cli.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.node.ClusterVersion;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.testkit.HttpMessages;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -30,11 +30,7 @@ final class ObjectCreation {
     private final FieldOwners owners;
     private final Supplier<String> uids;
 
-    ObjectCreation(
-            KindDefinition kind,
-            ResourceStrategy strategy,
-            ObjectFormat format,
-            Supplier<String> uids) {
+    ObjectCreation(KindDefinition kind, ResourceStrategy strategy, ObjectFormat format, Supplier<String> uids) {
         this.kind = kind;
         this.strategy = strategy;
         this.format = format;
@@ -101,8 +97,7 @@ final class ObjectCreation {
         ObjectMetaFields.initialize(object, uid, attempt.now(), strategy.countsGenerations());
         strategy.prepareCreate(object, attempt.now());
         strategy.recordCreator(object, attempt.options().caller());
-        List<String> dropped =
-                GatedFields.drop(kind, null, object);
+        List<String> dropped = GatedFields.drop(kind, null, object);
         format.complete(object);
         if (kind.isInOtherVersion(object) && kind.subresource(STATUS) != null) {
             object.remove(STATUS); // its default is that of the storage version

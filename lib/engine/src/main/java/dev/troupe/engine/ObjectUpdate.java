@@ -118,8 +118,7 @@ final class ObjectUpdate {
                 request.options(),
                 attempt.verb(),
                 attempt.now());
-        return JournalEntries.warn(
-                decision, warnings(old, next, request.subresource(), toleratedErrors));
+        return JournalEntries.warn(decision, warnings(old, next, request.subresource(), toleratedErrors));
     }
 
     /** The next object, complete but not validated. */

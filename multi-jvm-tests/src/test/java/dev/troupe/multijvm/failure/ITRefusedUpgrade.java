@@ -3,16 +3,16 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
-import dev.troupe.protocol.node.OldestRelease;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -32,15 +32,18 @@ class ITRefusedUpgrade {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void tellsTheWay() throws Exception {
         Path directory = ClusterUnderTest.newDirectory();
-        CommandLineOfTroupe before = new CommandLineOfTroupe(Path.of("target/refused-release").toAbsolutePath(), directory);
+        CommandLineOfTroupe before =
+                new CommandLineOfTroupe(Path.of("target/refused-release").toAbsolutePath(), directory);
         CommandLineOfTroupe troupe = new CommandLineOfTroupe(directory);
         before.run("up", "--isolated", "--nodes", "3");
-        try (ClusterUnderTest cluster = ClusterUnderTest.on(directory, 3, "embedded").started()) {
+        try (ClusterUnderTest cluster =
+                ClusterUnderTest.on(directory, 3, "embedded").started()) {
             Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
             kubectl.run("create", "configmap", "kept", "--from-literal=word=before");
 
             assertThat(troupe.run("upgrade", "plan"))
-                    .contains("These nodes run " + OldestRelease.OLDER + ": node-1, node-2, node-3. " + OldestRelease.WAY)
+                    .contains(
+                            "These nodes run " + OldestRelease.OLDER + ": node-1, node-2, node-3. " + OldestRelease.WAY)
                     .contains("troupe down")
                     .doesNotContain("one node after the other");
 
@@ -55,7 +58,8 @@ class ITRefusedUpgrade {
                 assertThat(cluster.node(node).runsInstalledProgram()).as(node).isTrue();
                 awaitTrue(node + " is Ready with this version", () -> isUpgraded(kubectl, node));
             }
-            assertThat(kubectl.run("get", "configmap", "kept", "-o", "jsonpath={.data.word}")).contains("before");
+            assertThat(kubectl.run("get", "configmap", "kept", "-o", "jsonpath={.data.word}"))
+                    .contains("before");
         }
     }
 

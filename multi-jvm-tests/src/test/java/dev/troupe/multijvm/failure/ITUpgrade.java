@@ -3,7 +3,6 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
@@ -12,6 +11,7 @@ import dev.troupe.multijvm.HttpLoad;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
 import dev.troupe.multijvm.SeveralNodes;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,8 @@ class ITUpgrade {
         CommandLineOfTroupe before = new CommandLineOfTroupe(release().toAbsolutePath(), directory);
         System.out.println("upgrade from " + before.home());
         before.run("up", "--isolated", "--nodes", "3");
-        try (ClusterUnderTest cluster = ClusterUnderTest.on(directory, 3, "embedded").started()) {
+        try (ClusterUnderTest cluster =
+                ClusterUnderTest.on(directory, 3, "embedded").started()) {
             Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
             String url = HttpLoad.deployPages(kubectl, cluster.address("node-2"));
             RollingRestart upgrade = RollingRestart.of(cluster, Api.of(cluster.kubeconfig(), TIMEOUT));
@@ -64,13 +65,19 @@ class ITUpgrade {
             restartUnderLoad(upgrade.startingWith(before), "rollback", url, kubectl);
             assertThat(upgrade.nodes()).noneMatch(node -> cluster.node(node).runsInstalledProgram());
             awaitVersion(kubectl, former);
-            awaitTrue("the volume has its rows", () -> kubectl.attempt("", "exec", "db-0", "--", "md5sum", "/data/rows").out().strip().equals(rows.strip()));
+            awaitTrue(
+                    "the volume has its rows",
+                    () -> kubectl.attempt("", "exec", "db-0", "--", "md5sum", "/data/rows")
+                            .out()
+                            .strip()
+                            .equals(rows.strip()));
             kubectl.run("scale", "deployment/pages", "--replicas=7");
             kubectl.run("rollout", "status", "deployment/pages", "--timeout=150s");
         }
     }
 
-    private static void restartUnderLoad(RollingRestart restart, String name, String url, Kubectl kubectl) throws Exception {
+    private static void restartUnderLoad(RollingRestart restart, String name, String url, Kubectl kubectl)
+            throws Exception {
         String pods = pages(kubectl);
         try (HttpLoad load = HttpLoad.start(url)) {
             restart.run(name, 1);
@@ -84,7 +91,12 @@ class ITUpgrade {
     }
 
     private static List<ClusterVersion> versions(Kubectl kubectl) {
-        return kubectl.json("get", "nodes").path("items").valueStream().map(NodeView::of).map(ClusterVersion::of).toList();
+        return kubectl.json("get", "nodes")
+                .path("items")
+                .valueStream()
+                .map(NodeView::of)
+                .map(ClusterVersion::of)
+                .toList();
     }
 
     private static void awaitVersion(Kubectl kubectl, ClusterVersion version) {
@@ -92,7 +104,8 @@ class ITUpgrade {
     }
 
     /** Takes one node back for a while, and returns the checksum of the volume that has moved meanwhile. */
-    private static String worksWithMixedVersions(ClusterUnderTest cluster, CommandLineOfTroupe before, Kubectl kubectl) {
+    private static String worksWithMixedVersions(
+            ClusterUnderTest cluster, CommandLineOfTroupe before, Kubectl kubectl) {
         CommandLineOfTroupe troupe = new CommandLineOfTroupe(cluster.directory());
         cluster.node("node-2").stop();
         before.run("node", "start", "node-2");

@@ -3,14 +3,14 @@ package dev.troupe.multijvm.failure;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.protocol.node.ClusterVersion;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.OwnCluster;
+import dev.troupe.protocol.node.ClusterVersion;
 import java.nio.file.Path;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -57,30 +57,50 @@ class ITUpgradeOfStoppedCluster {
               - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 64Mi}}}}
             """;
 
-    private static final String IDENTITIES = "jsonpath={range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.spec.nodeName}{\"\\n\"}{end}";
+    private static final String IDENTITIES =
+            "jsonpath={range .items[*]}{.kind} {.metadata.name} {.metadata.uid} {.spec.nodeName}{\"\\n\"}{end}";
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void keepsItsObjectsPodsAndVolumes() throws Exception {
         Path directory = ClusterUnderTest.newDirectory();
-        CommandLineOfTroupe before = new CommandLineOfTroupe(Path.of("target/older-release").toAbsolutePath(), directory);
+        CommandLineOfTroupe before =
+                new CommandLineOfTroupe(Path.of("target/older-release").toAbsolutePath(), directory);
         before.run("up", "--isolated", "--nodes", "3");
-        try (ClusterUnderTest cluster = ClusterUnderTest.on(directory, 3, "embedded").started()) {
+        try (ClusterUnderTest cluster =
+                ClusterUnderTest.on(directory, 3, "embedded").started()) {
             Kubectl kubectl = Kubectl.of(cluster.kubeconfig());
             kubectl.apply(WORKLOADS);
             awaitRollouts(kubectl);
-            String rows = kubectl.run("exec", "db-0", "--", "sh", "-c", "head -c 10000000 /dev/urandom >/data/rows; sync /data/rows; md5sum /data/rows").strip();
+            String rows = kubectl.run(
+                            "exec",
+                            "db-0",
+                            "--",
+                            "sh",
+                            "-c",
+                            "head -c 10000000 /dev/urandom >/data/rows; sync /data/rows; md5sum /data/rows")
+                    .strip();
             String objects = identities(kubectl);
             assertThat(nodes(kubectl)).hasSize(3).allMatch(ClusterVersion::isRetired);
 
             before.run("down");
             cluster.up();
 
-            awaitTrue("all nodes are of this version, and take pods", () -> nodes(kubectl).stream().allMatch(ITUpgradeOfStoppedCluster::isUpgraded));
+            awaitTrue(
+                    "all nodes are of this version, and take pods",
+                    () -> nodes(kubectl).stream().allMatch(ITUpgradeOfStoppedCluster::isUpgraded));
             // The stored status says that the pods run, so only a command in them shows that they do.
             awaitOutput(kubectl, rows, "exec", "db-0", "--", "md5sum", "/data/rows");
             for (JsonNode pod : kubectl.json("get", "pods", "-l", "app=web").path("items")) {
-                awaitOutput(kubectl, "swordfish", "exec", pod.at("/metadata/name").asText(), "--", "sh", "-c", "echo $password");
+                awaitOutput(
+                        kubectl,
+                        "swordfish",
+                        "exec",
+                        pod.at("/metadata/name").asText(),
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo $password");
             }
             awaitRollouts(kubectl);
             assertThat(identities(kubectl)).isEqualTo(objects);
@@ -97,7 +117,11 @@ class ITUpgradeOfStoppedCluster {
     }
 
     private static List<NodeView> nodes(Kubectl kubectl) {
-        return kubectl.json("get", "nodes").path("items").valueStream().map(NodeView::of).toList();
+        return kubectl.json("get", "nodes")
+                .path("items")
+                .valueStream()
+                .map(NodeView::of)
+                .toList();
     }
 
     private static String identities(Kubectl kubectl) {
@@ -110,6 +134,8 @@ class ITUpgradeOfStoppedCluster {
     }
 
     private static void awaitOutput(Kubectl kubectl, String expected, String... arguments) {
-        awaitTrue(String.join(" ", arguments) + " prints " + expected, () -> kubectl.attempt("", arguments).out().strip().equals(expected));
+        awaitTrue(
+                String.join(" ", arguments) + " prints " + expected,
+                () -> kubectl.attempt("", arguments).out().strip().equals(expected));
     }
 }

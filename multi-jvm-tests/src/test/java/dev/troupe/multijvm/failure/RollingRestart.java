@@ -4,16 +4,16 @@ import static dev.troupe.multijvm.SeveralNodes.TIMEOUT;
 import static dev.troupe.multijvm.SeveralNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.multijvm.CommandLineOfTroupe;
-import java.util.function.Consumer;
 import dev.troupe.apicommands.chaos.load.ConfigMaps;
 import dev.troupe.consistencytests.client.WatchClient;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.Writers;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Restarts the nodes of a cluster one by one during writes, and checks that no write and no event is lost. */
 record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes, Consumer<String> starter) {
@@ -21,7 +21,11 @@ record RollingRestart(ClusterUnderTest cluster, Api api, List<String> nodes, Con
 
     /** @param api for the writes; not more patient than a usual client */
     static RollingRestart of(ClusterUnderTest cluster, Api api) {
-        return new RollingRestart(cluster, api, List.of("node-1", "node-2", "node-3"), node -> cluster.node(node).start());
+        return new RollingRestart(
+                cluster,
+                api,
+                List.of("node-1", "node-2", "node-3"),
+                node -> cluster.node(node).start());
     }
 
     /** Starts the nodes with another build than the one under test. */

@@ -1,8 +1,8 @@
 package dev.troupe.persistence.database;
 
-import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.persistence.journal.StartProgress;
 import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -33,7 +33,8 @@ public final class Migrations {
     static final int OLDEST_BESIDE = 6;
 
     /** By schema, the oldest cluster version that can be a member with it. A version with a new command of the log adds a schema. */
-    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS = new TreeMap<>(Map.of(0, OldestRelease.CLUSTER_VERSION.number()));
+    private static final NavigableMap<Integer, Integer> MEMBER_VERSIONS =
+            new TreeMap<>(Map.of(0, OldestRelease.CLUSTER_VERSION.number()));
 
     private Migrations() {}
 

@@ -30,9 +30,7 @@ public record CopyGroup(List<String> volumes, List<String> hostnames, Duration i
      * @param wanted the interval of a claim; empty if it gets no copy
      */
     public static Optional<CopyGroup> of(
-            LocalClaim claim,
-            List<LocalClaim> group,
-            Function<LocalClaim, Optional<Duration>> wanted) {
+            LocalClaim claim, List<LocalClaim> group, Function<LocalClaim, Optional<Duration>> wanted) {
         List<String> home = VolumeHome.hostnames(claim.volume().view());
         TreeMap<String, Duration> members = new TreeMap<>();
         for (LocalClaim other : group.size() > 1 ? group : List.of(claim)) {

@@ -28,7 +28,11 @@ final class RetiredWorkerTest {
 
             HttpResponse<String> old = worker.merge(STATUS, ready("\"nodeInfo\":{\"bootID\":\"second\"}"));
             assertThat(old.statusCode()).isEqualTo(403);
-            assertThat(old.body()).contains("runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
+            assertThat(old.body())
+                    .contains(
+                            "runs a Troupe older than 0.4.0",
+                            "Stop all nodes",
+                            "or upgrade node by node to 0.4.0 first");
 
             HttpResponse<String> upgraded =
                     worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion6\"]"));

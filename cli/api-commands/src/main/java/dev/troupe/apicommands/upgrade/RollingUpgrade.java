@@ -1,11 +1,10 @@
 package dev.troupe.apicommands.upgrade;
 
-import dev.troupe.protocol.node.OldestRelease;
-import org.jspecify.annotations.Nullable;
 import dev.troupe.api.Failures;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Node;
 import dev.troupe.apicommands.upgrade.UpgradeNodes.Refusal;
 import dev.troupe.protocol.history.JournalMembers;
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.node.PackageFormat;
 import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one node after the other to a package, or back from it. All state is on the nodes: a node finishes its job
@@ -45,13 +45,9 @@ public final class RollingUpgrade {
     /** The package of each node that has passed the survey. */
     private final Map<String, PackageFile> chosen = new HashMap<>();
 
-
     /** @param request what all nodes do; each gets it with the digest of its own package */
     public RollingUpgrade(
-            UpgradeNodes cluster,
-            List<PackageFile> files,
-            UpgradeRequest request,
-            UpgradeProgress progress) {
+            UpgradeNodes cluster, List<PackageFile> files, UpgradeRequest request, UpgradeProgress progress) {
         this.cluster = cluster;
         this.files = files;
         this.request = request;
@@ -180,9 +176,11 @@ public final class RollingUpgrade {
 
     private static void refuseRetiredTarget(String node, @Nullable String previousVersion) throws IOException {
         if (previousVersion != null && OldestRelease.isNewerThan(previousVersion)) {
-            throw new IOException(node + " would go back to " + previousVersion + ", and this version runs beside nothing older than "
-                    + OldestRelease.NAME + ". Stop all nodes and restore a backup of " + previousVersion + " with that version, or go back to "
-                    + OldestRelease.NAME + " first and use its troupe command.");
+            throw new IOException(
+                    node + " would go back to " + previousVersion + ", and this version runs beside nothing older than "
+                            + OldestRelease.NAME + ". Stop all nodes and restore a backup of " + previousVersion
+                            + " with that version, or go back to "
+                            + OldestRelease.NAME + " first and use its troupe command.");
         }
     }
 

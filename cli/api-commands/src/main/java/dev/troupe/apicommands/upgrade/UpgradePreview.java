@@ -1,8 +1,8 @@
 package dev.troupe.apicommands.upgrade;
 
-import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.apicommands.upgrade.UpgradeFacts.Node;
 import dev.troupe.protocol.journal.SchemaState;
+import dev.troupe.protocol.node.OldestRelease;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -110,9 +110,10 @@ public final class UpgradePreview {
         String names = String.join(", ", order.stream().map(Node::name).toList());
         lines.add("");
         if (!facts.retiredNodes().isEmpty()) {
-            lines.add("These nodes run " + OldestRelease.OLDER + ": " + String.join(", ", facts.retiredNodes()) + ". "
-                    + OldestRelease.WAY
-                    + ". These steps stop all nodes. First read \"From an older release\" in the manual's page on upgrades.");
+            lines.add(
+                    "These nodes run " + OldestRelease.OLDER + ": " + String.join(", ", facts.retiredNodes()) + ". "
+                            + OldestRelease.WAY
+                            + ". These steps stop all nodes. First read \"From an older release\" in the manual's page on upgrades.");
             lines.add("");
         }
         lines.add("Steps:");
@@ -159,8 +160,7 @@ public final class UpgradePreview {
             lines.add("  All pods end with troupe down, and start again with troupe up.");
             return;
         }
-        lines.add(
-                "  Containers keep running. Until its node runs again, a pod has no logs and exec.");
+        lines.add("  Containers keep running. Until its node runs again, a pod has no logs and exec.");
         lines.add("  Its DNS queries are answered meanwhile.");
         namePods(
                 "Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace",

@@ -75,7 +75,11 @@ class RollingUpgradeTest {
     void aRetiredNodeIsRefusedBeforeAnythingChanges() {
         cluster.retired = "a";
         assertThatThrownBy(() -> run(false))
-                .hasMessageContainingAll("run a Troupe older than 0.4.0: a.", "Stop all nodes", "or upgrade node by node to 0.4.0 first", "Nothing was changed");
+                .hasMessageContainingAll(
+                        "run a Troupe older than 0.4.0: a.",
+                        "Stop all nodes",
+                        "or upgrade node by node to 0.4.0 first",
+                        "Nothing was changed");
         assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run a Troupe older than 0.4.0: a.");
         assertThat(cluster.jobs).isEmpty();
     }
@@ -94,7 +98,8 @@ class RollingUpgradeTest {
         cluster.previousVersion = "0.3.0";
         run(false);
         assertThatThrownBy(() -> run(true))
-                .hasMessageContainingAll("a would go back to 0.3.0", "Stop all nodes", "go back to 0.4.0 first", "Nothing was changed");
+                .hasMessageContainingAll(
+                        "a would go back to 0.3.0", "Stop all nodes", "go back to 0.4.0 first", "Nothing was changed");
         assertThat(cluster.upgraded).hasSize(4);
     }
 

@@ -1,7 +1,5 @@
 package dev.troupe.cluster.join;
 
-import dev.troupe.protocol.node.OldestRelease;
-import dev.troupe.protocol.node.ClusterFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Authority;
@@ -30,7 +28,9 @@ import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.NodeKeys;
+import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
@@ -255,8 +255,8 @@ public final class NodeJoinHandler implements NodeJoinService {
     /** An old worker whose request does not show its version is refused when it reports its Node. */
     private static void checkRelease(JoinRequest request) {
         if (!request.version().has(ClusterFeature.BASE)) {
-            throw ApiException.badRequest("this machine has " + OldestRelease.OLDER + "; install the cluster's version on it. "
-                    + OldestRelease.WAY);
+            throw ApiException.badRequest("this machine has " + OldestRelease.OLDER
+                    + "; install the cluster's version on it. " + OldestRelease.WAY);
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.troupe.cluster.membership;
 
-import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
 import java.io.IOException;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;

@@ -3,7 +3,6 @@ package dev.troupe.cluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.troupe.protocol.node.ClusterVersion;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.pki.BootstrapTokenSecret;
@@ -12,6 +11,7 @@ import dev.troupe.pki.SigningRequest;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.join.NodeCredentials;
 import dev.troupe.protocol.network.ClusterNetwork;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.RecordedEvents;
@@ -63,8 +63,12 @@ class JoiningNetworkTest {
                 handler(ClusterNetwork.of("10.17.0.0/16,fd17::/56", "10.96.0.0/12,fd96::/108")),
                 handler(PLAIN, "pod-network"))) {
             assertThatThrownBy(() -> other.admit(older, TOKEN))
-                    .hasMessageContainingAll("has a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
-            assertThat(other.admit(request("192.0.2.2", ClusterVersion.CURRENT), TOKEN).podSubnet())
+                    .hasMessageContainingAll(
+                            "has a Troupe older than 0.4.0",
+                            "Stop all nodes",
+                            "or upgrade node by node to 0.4.0 first");
+            assertThat(other.admit(request("192.0.2.2", ClusterVersion.CURRENT), TOKEN)
+                            .podSubnet())
                     .isEqualTo("10.17.1.0/24");
         }
     }

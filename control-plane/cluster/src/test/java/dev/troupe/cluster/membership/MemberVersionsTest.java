@@ -34,7 +34,10 @@ class MemberVersionsTest {
     @Test
     void refusesARetiredMember() {
         assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion5"))
-                .hasMessageContainingAll("at 127.0.0.1 runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
+                .hasMessageContainingAll(
+                        "at 127.0.0.1 runs a Troupe older than 0.4.0",
+                        "Stop all nodes",
+                        "or upgrade node by node to 0.4.0 first");
     }
 
     @Test

@@ -1,12 +1,12 @@
 package dev.troupe.protocol.join;
 
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.node.OldestRelease;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
+import dev.troupe.protocol.node.OldestRelease;
 import java.util.ArrayList;
 import java.util.List;
 

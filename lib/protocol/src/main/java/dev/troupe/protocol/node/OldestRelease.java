@@ -26,8 +26,8 @@ public final class OldestRelease {
     public static final String OLDER = "a Troupe older than " + NAME;
 
     /** Ends each refusal of an older node. */
-    public static final String WAY = "Stop all nodes and start them with the new version, or upgrade node by node to "
-            + NAME + " first";
+    public static final String WAY =
+            "Stop all nodes and start them with the new version, or upgrade node by node to " + NAME + " first";
 
     private record Release(String name, int kubernetesMinor) {}
 

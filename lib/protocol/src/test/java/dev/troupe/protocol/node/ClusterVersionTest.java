@@ -33,7 +33,14 @@ class ClusterVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1.0-SNAPSHOT, true", "0.3.12+1.gabc, true", "0.4.0, false", "0.10.0, false", "1.0.0, false", "main, false"})
+    @CsvSource({
+        "0.1.0-SNAPSHOT, true",
+        "0.3.12+1.gabc, true",
+        "0.4.0, false",
+        "0.10.0, false",
+        "1.0.0, false",
+        "main, false"
+    })
     void comparesAVersionWithTheOldestRelease(String version, boolean isOlder) {
         assertThat(OldestRelease.isNewerThan(version)).isEqualTo(isOlder);
     }

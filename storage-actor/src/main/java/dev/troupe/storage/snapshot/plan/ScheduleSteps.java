@@ -100,8 +100,7 @@ public final class ScheduleSteps {
         Map<String, String> ofClass = objects.classOf(claim)
                 .map(found -> found.metadata().annotations())
                 .orElse(Map.of());
-        return new VolumePolicy(claim.metadata().annotations(), ofClass)
-                .wantsPool(isFile);
+        return new VolumePolicy(claim.metadata().annotations(), ofClass).wantsPool(isFile);
     }
 
     /** The reasons of the claim's warnings, by their messages. */
