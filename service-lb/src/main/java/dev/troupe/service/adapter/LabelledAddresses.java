@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * node's link, and are recognised by a metric, which has no other effect.
  */
 public final class LabelledAddresses implements BalancerLink {
-    /** The label; the node's watchdog removes all addresses that have it and no lifetime. */
+    /** The label; the node's watchdog removes all addresses that have it when it stops a pod. */
     public static final String LABEL = "lo:troupe";
 
     /** The watchdog knows it too. */
@@ -58,20 +58,12 @@ public final class LabelledAddresses implements BalancerLink {
     }
 
     @Override
-    public void take(String address) {
-        take(address, "forever");
-    }
-
-    @Override
     public void keep(String address) {
-        take(address, Long.toString(LIFETIME.toSeconds()));
-    }
-
-    private void take(String address, String lifetime) {
         if (ofTheMachine().contains(IpAddress.parse(address))) {
             // It is the machine's own. With Troupe's mark it would be removed one day.
             return;
         }
+        String lifetime = Long.toString(LIFETIME.toSeconds());
         if (IpAddress.parse(address).isV4()) {
             run(
                     "ip",

@@ -29,12 +29,11 @@ final class AddressUpdater {
     private final LongSupplier nanoTime;
     private final Map<Step, Failed> failed = new HashMap<>();
 
-    /** When each address with a lifetime was last renewed. */
+    /** When each address was last renewed. */
     private final Map<String, Long> renewed = new HashMap<>();
 
     private enum Action {
         LIST,
-        ADD,
         KEEP,
         ANNOUNCE,
         REMOVE
@@ -53,13 +52,12 @@ final class AddressUpdater {
     /**
      * Makes the machine have these addresses only.
      *
-     * @param kept those of them that outlive the JVM
      * @param announceAll whether to announce also those that it has
      * @return whether the machine may have any address afterwards
      */
-    boolean update(Set<String> desired, Set<String> kept, boolean announceAll) {
+    boolean update(Set<String> desired, boolean announceAll) {
         attempt(LIST, () -> {
-            Set<Step> steps = steps(link.held(), desired, kept, announceAll);
+            Set<Step> steps = steps(link.held(), desired, announceAll);
             renewed.keySet().retainAll(desired);
             failed.keySet().retainAll(steps);
             steps.forEach(step -> attempt(step, () -> run(step)));
@@ -67,16 +65,7 @@ final class AddressUpdater {
         return !desired.isEmpty() || !failed.isEmpty();
     }
 
-    /** Removes all addresses without a lifetime now, also those whose removal failed a moment ago. */
-    void leave() {
-        failed.clear();
-        Set<String> kept = link.kept();
-        // Not renewed: a JVM that fails at every start must not prolong them.
-        kept.forEach(address -> renewed.put(address, nanoTime.getAsLong()));
-        update(kept, kept, false);
-    }
-
-    private Set<Step> steps(Set<String> held, Set<String> desired, Set<String> kept, boolean announceAll) {
+    private Set<Step> steps(Set<String> held, Set<String> desired, boolean announceAll) {
         Set<Step> steps = new LinkedHashSet<>();
         for (String address : held) {
             if (!desired.contains(address)) {
@@ -84,16 +73,14 @@ final class AddressUpdater {
             }
         }
         for (String address : desired) {
-            boolean keeps = kept.contains(address);
             Long last = renewed.get(address);
-            boolean wrongLifetime = last == null
-                    ? keeps
-                    : !keeps || (steps.size() < BUSY_STEPS && nanoTime.getAsLong() - last > RENEWAL.toNanos());
-            Step add = new Step(keeps ? Action.KEEP : Action.ADD, address);
+            boolean isDue =
+                    last == null || (steps.size() < BUSY_STEPS && nanoTime.getAsLong() - last > RENEWAL.toNanos());
+            Step keep = new Step(Action.KEEP, address);
             Step announce = new Step(Action.ANNOUNCE, address);
             // An address may have been added, but not announced.
-            if (!held.contains(address) || failed.containsKey(add) || wrongLifetime) {
-                steps.add(add);
+            if (!held.contains(address) || failed.containsKey(keep) || isDue) {
+                steps.add(keep);
             } else if (announceAll || failed.containsKey(announce)) {
                 steps.add(announce);
             }
@@ -103,10 +90,6 @@ final class AddressUpdater {
 
     private void run(Step step) {
         switch (step.action()) {
-            case ADD -> {
-                link.take(step.address());
-                renewed.remove(step.address());
-            }
             case KEEP -> {
                 link.keep(step.address());
                 renewed.put(step.address(), nanoTime.getAsLong());

@@ -37,7 +37,7 @@ public final class IngressPorts {
     /** Takes a Node whose addresses Services may use, and returns whether its ports have changed. */
     public boolean put(StoredObject node) {
         String configured = node.metadata().annotation(IngressClasses.CONFIGURED_PORTS);
-        // A node of version 0.3.0 names only its open ports.
+        // A Node that 0.3.0 has stored names only its open ports, until its proxy has reported again.
         String all = (configured.isEmpty() ? IngressClasses.USUAL_PORTS : configured)
                 + ','
                 + node.metadata().annotation(IngressClasses.OPEN_PORTS);

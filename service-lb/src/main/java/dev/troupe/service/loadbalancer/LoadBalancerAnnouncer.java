@@ -17,18 +17,15 @@ import dev.troupe.service.plan.ServiceSpecs;
 import dev.troupe.service.port.BalancerLink;
 import dev.troupe.service.port.HeartbeatChannel;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,8 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds the load balancers' addresses that are assigned to this node, and announces them on the link. Nodes send each
- * other heartbeats on the link itself; an address moves only if it must: see {@link ClaimedAddresses}. Older versions
- * assign each address by its hash to one of the nodes that they have heard within {@link #SILENCE}.
+ * other heartbeats on the link itself; an address moves only if it must: see {@link ClaimedAddresses}.
  */
 public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAnnouncer.Command> {
     private static final FailureLog FAILURES =
@@ -75,9 +71,7 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     private long lastLease = begun;
     private boolean adopted;
     private final Map<String, Set<String>> eligible = new HashMap<>();
-    private Set<String> older = Set.of();
     private CompletionStage<Boolean> underWay = CompletableFuture.completedFuture(true);
-    private Set<String> mine = Set.of();
     private boolean changed;
     private boolean announceAll;
     private boolean leaving;
@@ -188,14 +182,8 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
             case Leave leave -> {
                 leaving = true;
                 parts.beats().send(true);
-                underWay.handle((held, failure) -> held)
-                        .thenRunAsync(addresses::leave, parts.blocking())
-                        .whenComplete((done, failure) -> {
-                            if (failure != null) {
-                                FAILURES.warn("remove", "the load balancer addresses", failure);
-                            }
-                            leave.replyTo().tell(Done.getInstance());
-                        });
+                // The addresses stay on the machine, but a removal that has begun must finish.
+                underWay.whenComplete((_, _) -> leave.replyTo().tell(Done.getInstance()));
             }
         }
     }
@@ -231,11 +219,12 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
     }
 
     private void claimed(String address, AddressClaim claim) {
-        if (nodeNames.get(address) instanceof String node && !node.equals(parts.node())) {
-            neighbours.claimed(node);
-            if (claims.heard(node, claim, System.nanoTime())) {
-                loop.poll();
-            }
+        String node = nodeNames.get(address);
+        if (node == null || node.equals(parts.node())) {
+            return;
+        }
+        if (claims.heard(node, claim, System.nanoTime())) {
+            loop.poll();
         }
     }
 
@@ -326,53 +315,34 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         Set<String> before = present;
         present = neighbours.present(now);
-        present.add(parts.node());
         if (!present.equals(before)) {
             // After an interruption of the link, two nodes may have announced the same address.
             announceAll = true;
-            changed = true;
         }
-        Set<String> olderNow =
-                present.stream().filter(neighbours::ignoresClaims).collect(Collectors.toSet());
-        if (changed || !olderNow.equals(older)) {
+        if (changed) {
             changed = false;
-            older = olderNow;
-            assign(now);
+            findEligibleNodes();
         }
         ClaimedAddresses.Decision decision = claims.decide(eligible, priority(), now);
         decision.vacant().stream().filter(probing::add).forEach(this::probe);
-        Set<String> desired = new TreeSet<>(mine);
-        desired.addAll(decision.held());
-        if (desired.isEmpty() && !holds) {
+        if (decision.held().isEmpty() && !holds) {
             return;
         }
         boolean anew = announceAll || decision.contested();
         announceAll = false;
-        underWay =
-                CompletableFuture.supplyAsync(() -> addresses.update(desired, decision.held(), anew), parts.blocking());
+        underWay = CompletableFuture.supplyAsync(() -> addresses.update(decision.held(), anew), parts.blocking());
         loop.run(underWay, Reconciled::new);
     }
 
-    /** Finds the nodes that can serve each address, and this node's addresses by the rule of older versions. */
-    private void assign(long now) {
-        // An address stays here when the last older node is upgraded.
-        claims.take(mine, now);
-        mine = new TreeSet<>();
+    /** Finds the nodes that can serve each address. */
+    private void findEligibleNodes() {
         eligible.clear();
         for (BalancedServices.Address address : services.addresses()) {
-            String text = address.ip().toString();
-            Set<String> candidates = candidates(address);
-            // An older version takes an address whoever claims it, so all nodes must follow its rule.
-            if (!address.routed() && Collections.disjoint(candidates, older)) {
-                eligible.put(text, eligibleNodes(address));
-            } else if (AddressAssignment.owner(text, candidates)
-                    .filter(parts.node()::equals)
-                    .isPresent()) {
-                mine.add(text);
+            if (!address.routed()) {
+                eligible.put(address.ip().toString(), eligibleNodes(address));
             }
         }
         // A machine answers for its own addresses itself.
-        machineAddresses.values().forEach(mine::removeAll);
         machineAddresses.values().forEach(eligible.keySet()::removeAll);
     }
 
@@ -383,17 +353,5 @@ public final class LoadBalancerAnnouncer extends InformerBehavior<LoadBalancerAn
         }
         nodes.removeAll(excluded);
         return nodes;
-    }
-
-    private Set<String> candidates(BalancedServices.Address address) {
-        if (address.routed()) {
-            return Set.of();
-        }
-        Set<String> candidates = new HashSet<>(present);
-        candidates.removeAll(excluded);
-        if (address.local()) {
-            candidates.retainAll(address.readyNodes());
-        }
-        return candidates;
     }
 }

@@ -11,13 +11,10 @@ public interface BalancerLink {
 
     /**
      * Adds the address to this machine, and announces it to everybody on the link. An address that others have added stays
-     * as it is.
+     * as it is. The address outlives the JVM and the node's lease, until the end of its {@link #LIFETIME}.
      *
      * @throws java.io.UncheckedIOException if the host refuses
      */
-    void take(String address);
-
-    /** As {@link #take}, but the address outlives the JVM and the node's lease, until the end of its {@link #LIFETIME}. */
     void keep(String address);
 
     /** Announces the address once more, since neighbours may have an old entry. */

@@ -9,7 +9,7 @@ public interface HeartbeatChannel extends AutoCloseable {
     /** Sends a heartbeat to all others on the link; it may be lost. */
     void send(boolean leaving);
 
-    /** Sends a claim in the same way. Older versions ignore it. */
+    /** Sends a claim in the same way. */
     void send(AddressClaim claim);
 
     /**

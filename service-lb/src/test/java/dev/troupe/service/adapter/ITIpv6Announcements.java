@@ -35,7 +35,7 @@ class ITIpv6Announcements {
                 beats.listen((address, _) -> heard.add(address), (_, _) -> {});
                 for (String command = IO.readln(); command != null; command = IO.readln()) {
                     switch (command) {
-                        case "take" -> addresses.take(ADDRESS);
+                        case "take" -> addresses.keep(ADDRESS);
                         case "give" -> addresses.give(ADDRESS);
                         case "clear" -> LabelledAddresses.clear();
                         case "take API" -> new LinkAnnouncer(own).take("fd00::100");

@@ -22,7 +22,7 @@ class AddressUpdaterTest {
     private final Host host = new Host();
     private final AddressUpdater addresses = new AddressUpdater(host, () -> now);
 
-    /** A machine that refuses steps, as {@code take 192.0.2.1}. */
+    /** A machine that refuses steps, as {@code keep 192.0.2.1}. */
     private static final class Host implements BalancerLink {
         final Set<String> refused = new TreeSet<>();
         final Set<String> held = new TreeSet<>();
@@ -34,12 +34,6 @@ class AddressUpdaterTest {
             if (refused.contains(step)) {
                 throw new UncheckedIOException(new IOException("Cannot assign requested address"));
             }
-        }
-
-        @Override
-        public void take(String address) {
-            step("take " + address);
-            held.add(address);
         }
 
         @Override
@@ -81,69 +75,67 @@ class AddressUpdaterTest {
 
     private void beats(int times, Set<String> desired) {
         for (int i = 0; i < times; i++) {
-            addresses.update(desired, Set.of(), false);
+            addresses.update(desired, false);
             now += BEAT.toNanos();
         }
     }
 
     @Test
     void retriesARefusedAddressWithABackOff() {
-        host.refused.add("take 192.0.2.1");
+        host.refused.add("keep 192.0.2.1");
         beats(100, new TreeSet<>(Set.of("192.0.2.1", "192.0.2.2")));
         // After 0, 1, 3, 7 and 15 s, each at the next beat.
-        assertThat(host.steps.stream().filter("take 192.0.2.1"::equals)).hasSize(5);
-        assertThat(host.steps.stream().filter("take 192.0.2.2"::equals)).hasSize(1);
+        assertThat(host.steps.stream().filter("keep 192.0.2.1"::equals)).hasSize(5);
+        assertThat(host.steps.stream().filter("keep 192.0.2.2"::equals)).hasSize(1);
         assertThat(host.held).containsExactly("192.0.2.2");
     }
 
     @Test
     void anAddressThatMovesIsRemovedAtOnce() {
-        host.held.add("192.0.2.1");
+        beats(1, Set.of("192.0.2.1"));
+        host.steps.clear();
         host.refused.add("announce 192.0.2.1");
-        assertThat(addresses.update(Set.of("192.0.2.1"), Set.of(), true)).isTrue();
-        assertThat(addresses.update(Set.of(), Set.of(), false)).isFalse();
+        assertThat(addresses.update(Set.of("192.0.2.1"), true)).isTrue();
+        assertThat(addresses.update(Set.of(), false)).isFalse();
         assertThat(host.steps).containsExactly("announce 192.0.2.1", "give 192.0.2.1");
     }
 
     @Test
     void aRefusedAnnouncementIsRepeated() {
-        host.held.add("192.0.2.1");
+        beats(1, Set.of("192.0.2.1"));
+        host.steps.clear();
         host.refused.add("announce 192.0.2.1");
-        addresses.update(Set.of("192.0.2.1"), Set.of(), true);
+        addresses.update(Set.of("192.0.2.1"), true);
         host.refused.clear();
         beats(10, Set.of("192.0.2.1"));
         assertThat(host.steps).containsExactly("announce 192.0.2.1", "announce 192.0.2.1");
     }
 
     @Test
-    void aNodeThatLeavesTriesAgainWithoutDelay() {
-        host.held.add("192.0.2.1");
-        host.refused.add("give 192.0.2.1");
-        assertThat(addresses.update(Set.of(), Set.of(), false)).isTrue();
-        host.refused.clear();
-        addresses.leave();
-        assertThat(host.held).isEmpty();
+    void anAddressFromBeforeTheStartGetsALifetimeOrIsRemoved() {
+        host.held.addAll(Set.of("192.0.2.1", "192.0.2.2"));
+        addresses.update(Set.of("192.0.2.1"), false);
+        assertThat(host.steps).containsExactly("give 192.0.2.2", "keep 192.0.2.1");
     }
 
     @Test
-    void renewsALifetimeUntilTheNodeLeaves() {
+    void renewsALifetime() {
         Set<String> one = Set.of("192.0.2.1");
         for (int seconds : new int[] {15, 16, 40}) {
-            addresses.update(one, one, false);
+            addresses.update(one, false);
             now += Duration.ofSeconds(seconds).toNanos();
         }
-        addresses.leave();
         assertThat(host.steps).containsExactly("keep 192.0.2.1", "keep 192.0.2.1");
     }
 
     @Test
     void renewsManyAddressesInSeveralUpdates() {
         Set<String> many = IntStream.range(0, 12).mapToObj(i -> "192.0.2." + i).collect(Collectors.toSet());
-        addresses.update(many, many, false);
+        addresses.update(many, false);
         now += Duration.ofMinutes(1).toNanos();
         for (int renewals : new int[] {8, 4, 0}) {
             host.steps.clear();
-            addresses.update(many, many, false);
+            addresses.update(many, false);
             assertThat(host.steps).hasSize(renewals);
         }
     }

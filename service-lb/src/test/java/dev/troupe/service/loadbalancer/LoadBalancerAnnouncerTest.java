@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 
@@ -26,17 +25,9 @@ class LoadBalancerAnnouncerTest {
     private final InMemoryCluster cluster = new InMemoryCluster(InstantSource.system());
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Set<String> kept = ConcurrentHashMap.newKeySet();
-    private volatile BiConsumer<String, Boolean> heartbeats = (_, _) -> {};
-    private volatile boolean olderNodeRuns;
 
-    /** A link on which at most a node of an older version is heard. */
+    /** A link on which no other node is heard. */
     private final class Link implements BalancerLink, HeartbeatChannel {
-        @Override
-        public void take(String address) {
-            kept.remove(address);
-            held.add(address);
-        }
-
         @Override
         public void keep(String address) {
             kept.add(address);
@@ -71,19 +62,13 @@ class LoadBalancerAnnouncerTest {
         }
 
         @Override
-        public void send(boolean leaving) {
-            if (olderNodeRuns) {
-                heartbeats.accept("10.0.0.2", false);
-            }
-        }
+        public void send(boolean leaving) {}
 
         @Override
         public void send(AddressClaim claim) {}
 
         @Override
-        public void listen(BiConsumer<String, Boolean> listener, BiConsumer<String, AddressClaim> claims) {
-            heartbeats = listener;
-        }
+        public void listen(BiConsumer<String, Boolean> listener, BiConsumer<String, AddressClaim> claims) {}
 
         @Override
         public void close() {}
@@ -116,39 +101,6 @@ class LoadBalancerAnnouncerTest {
                             .metadata()
                             .annotations())
                     .isEqualTo(Map.of("troupe.dev/own-pool-addresses", "192.0.2.1"));
-        } finally {
-            announcer.terminate();
-        }
-    }
-
-    @Test
-    void followsTheRuleOfAnOlderNodeWhileThatRuns() {
-        Json.read("""
-            [{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "other"},
-              "status": {"addresses": [{"type": "InternalIP", "address": "10.0.0.2"}]}},
-             {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "web"},
-              "spec": {"type": "LoadBalancer", "externalTrafficPolicy": "Local"},
-              "status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.1"}, {"ip": "192.0.2.2"}, {"ip": "192.0.2.4"}]}}},
-             {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
-              "metadata": {"namespace": "default", "name": "web", "labels":
-                {"kubernetes.io/service-name": "web", "endpointslice.kubernetes.io/managed-by": "gateway.troupe.dev"}},
-              "endpoints": [{"nodeName": "here"}, {"nodeName": "other"}]}]
-            """).forEach(object -> cluster.put((ObjectNode) object));
-        MachineAddressReport report = new MachineAddressReport(Set::of, cluster, InstantSource.system());
-        ActorSystem<LoadBalancerAnnouncer.Command> announcer = ActorSystem.create(
-                LoadBalancerAnnouncer.create(new LoadBalancerAnnouncer.Parts(
-                        "here", new Link(), new Link(), report, cluster, () -> true, () -> false, Runnable::run)),
-                "announcer");
-        try {
-            await().atMost(Duration.ofMinutes(1)).until(() -> kept.size() == 3);
-            Set<String> byHash = kept.stream()
-                    .filter(address -> AddressAssignment.owner(address, Set.of("here", "other"))
-                            .orElseThrow()
-                            .equals("here"))
-                    .collect(Collectors.toSet());
-            assertThat(byHash).hasSizeBetween(1, 2);
-            olderNodeRuns = true;
-            await().atMost(Duration.ofMinutes(1)).until(() -> kept.isEmpty() && held.equals(byHash));
         } finally {
             announcer.terminate();
         }

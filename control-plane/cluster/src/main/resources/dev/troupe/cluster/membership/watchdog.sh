@@ -129,10 +129,10 @@ withdraw() {
   ip addr del "$single" dev "$device" 2>/dev/null
 }
 
-# Removes the addresses of load balancers that match the filter $1 of ip.
+# Removes the addresses of load balancers.
 withdraw_balancers() {
-  ip addr flush dev lo "$1" label lo:troupe 2>/dev/null
-  ip -o -6 addr show "$1" | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
+  ip addr flush dev lo label lo:troupe 2>/dev/null
+  ip -o -6 addr show | awk '$5 == "metric" && $6 == 7117 { print "addr del", $4, "dev", $2 }' | ip -force -batch - 2>/dev/null
 }
 
 while :; do
@@ -143,11 +143,8 @@ while :; do
   else
     ! $held || echo "watchdog: $without_lease"
     stop_due_pods # first, because the programs below can take longer than the other nodes wait
-    if $held; then
-      [ "$address" = - ] || withdraw
-      withdraw_balancers permanent # nodes of older versions have already taken these over
-    fi
-    ! $stopped || withdraw_balancers dynamic # the packet rules would send clients to the stopped pod
+    if $held && [ "$address" != - ]; then withdraw; fi
+    ! $stopped || withdraw_balancers # the packet rules would send clients to the stopped pod
     held=false
     if $listed; then wait_ms=200; else wait_ms=1000; fi
   fi

@@ -259,7 +259,7 @@ class ITWatchdog {
     @Test
     void leavesTheAddressesThatHaveALifetime() throws Exception {
         Files.delete(exclusive.resolve(uid));
-        assertThat(addressesAfterTheLease()).contains("192.0.2.2", "fd00::2").doesNotContain("192.0.2.1", "fd00::1");
+        assertThat(addressesAfterTheLease()).contains("192.0.2.2", "fd00::2");
     }
 
     @Test
@@ -271,9 +271,7 @@ class ITWatchdog {
         Watchdog.write(folder.resolve("watchdog.sh"));
         String script = """
             ip link set lo up
-            ip addr add 192.0.2.1/32 dev lo label lo:troupe
             ip addr add 192.0.2.2/32 dev lo label lo:troupe valid_lft 180 preferred_lft 180
-            ip addr add fd00::1/128 dev lo metric 7117 preferred_lft 0
             ip addr add fd00::2/128 dev lo metric 7117 valid_lft 180 preferred_lft 0
             bash %1$s/watchdog.sh %2$s %3$s %4$s - true
             ip addr >%1$s/addresses
