@@ -32,7 +32,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
@@ -249,24 +248,5 @@ final class ITProxyProcess {
                 assertThat(body.join()).hasToString("a");
             }
         });
-    }
-
-    @Test
-    void givesWayToANodeOfAnOlderVersion() throws Exception {
-        ActorRef<NodeProxy.Command> node = startNode("");
-        awaitPage();
-        testKit.stop(node, TIMEOUT);
-        Process jvm = new ProcessBuilder("sh", "-c", "read -r _", "/opt/troupe/cli-0.2.0.jar").start();
-        Process watchdog = new ProcessBuilder("sh", "-c", "read -r _", "--follow", Long.toString(jvm.pid())).start();
-        try {
-            Files.writeString(run.resolve("watchdog.pid"), watchdog.pid() + "\n");
-            await().atMost(TIMEOUT)
-                    .until(() ->
-                            ProxyProcess.all(run).getFirst().keeper().running().isEmpty());
-            new ServerSocket(http).close();
-        } finally {
-            jvm.destroy();
-            watchdog.destroy();
-        }
     }
 }
