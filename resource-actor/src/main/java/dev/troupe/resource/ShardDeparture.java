@@ -19,7 +19,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 
 /** Before this node stops, its shards move to others, while it still answers. {@link GradualShardAllocation} moves them. */
 final class ShardDeparture {
-    /** Coordinators on nodes with an earlier version of Troupe never move shards before a node stops. */
+    /** The node must stop even if the coordinator is unreachable, and moves no shards. */
     private static final Duration LIMIT = Duration.ofSeconds(18);
 
     private ShardDeparture() {}

@@ -28,6 +28,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.metrics.ResourceMetrics;
+import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
@@ -243,7 +244,7 @@ public final class SingletonTable {
                 config.getInt("troupe.api.port"), node == null ? null : node.activeNode(), context);
     }
 
-    /** The recorder is a child, because older control nodes would not host a singleton of its own. */
+    /** The recorder is a child, because nodes without {@link ClusterFeature#AFTER_0_4} would not host a singleton of its own. */
     private Behavior<?> binder(Controller.Context context) {
         if (node == null) {
             return PersistentVolumeBinder.create(context);
@@ -263,7 +264,7 @@ public final class SingletonTable {
         return VolumeBackupController.create(context, RestoredCluster.revision(data));
     }
 
-    /** The publisher of trust bundles is a child, because older control nodes would not host a singleton of its own. */
+    /** The publishers of the root certificate and of trust bundles share one singleton. */
     private Behavior<?> publishers(Controller.Context context) {
         Behavior<?> bundles = Behaviors.supervise(
                         TrustBundlePublisher.create(context, authority(context), node().cipher()))

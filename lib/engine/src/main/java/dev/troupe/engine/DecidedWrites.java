@@ -1,7 +1,5 @@
 package dev.troupe.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
@@ -23,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings the result of a request for a custom object to its entity, after an engine for the request's version has decided it.
  *
- * <p>An entity of Troupe 0.3.0 ignores the mark {@link Decided}, and judges the write by the storage version. So the write is
- * an ordinary one that has the same result there: its body gives the fields their owners, and the object comes in the place
- * of what admission has changed, which gets no other owner.
+ * <p>The write has the mark {@link Decided}. The result of a change comes in the place of what admission has changed, so its patch is empty.
  */
 public final class DecidedWrites {
     private static final String STATUS = "status";
@@ -52,27 +48,16 @@ public final class DecidedWrites {
     public static WriteRequest of(WriteRequest request, @Nullable StoredObject current, ObjectNode result) {
         WriteOptions options =
                 request.options().asResultOf(new Decided(WriteAttempt.verbOf(request), request.subresource()));
-        ObjectNode owners = Json.object();
-        JsonNode entries = FieldOwners.of(result);
-        FieldOwners.set(owners, entries.isMissingNode() ? Json.array() : entries);
         if (current == null) {
-            owners.set("apiVersion", result.get("apiVersion"));
-            return new WriteRequest.Create(request.key(), result, options.admitted(null, Duration.ZERO), owners);
+            return new WriteRequest.Create(request.key(), result, options.admitted(null, Duration.ZERO));
         }
         String subresource = request.subresource().equals(STATUS) ? STATUS : "";
         WriteOptions withResult = options.admitted(new Admission(current.revision(), result), Duration.ZERO);
         if (request instanceof WriteRequest.Patch patch && patch.type() == PatchType.JSON) {
             // Only this type is never sent twice. A second copy would be stale, and the request would be applied again.
-            ArrayNode operations = Json.array();
-            operations
-                    .addObject()
-                    .put("op", "add")
-                    .put("path", "/metadata/managedFields")
-                    .set("value", FieldOwners.of(owners));
-            return new WriteRequest.Patch(
-                    request.key(), subresource, PatchType.JSON, Json.write(operations), withResult);
+            return new WriteRequest.Patch(request.key(), subresource, PatchType.JSON, Json.write(Json.array()), withResult);
         }
-        return new WriteRequest.Patch(request.key(), subresource, PatchType.MERGE, Json.write(owners), withResult);
+        return new WriteRequest.Patch(request.key(), subresource, PatchType.MERGE, Json.write(Json.object()), withResult);
     }
 
     /** @param current has the revision that the write expects; null if there is no object */

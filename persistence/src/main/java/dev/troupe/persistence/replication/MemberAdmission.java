@@ -1,26 +1,21 @@
 package dev.troupe.persistence.replication;
 
 import dev.troupe.persistence.replication.state.LogCommand;
-import org.jspecify.annotations.Nullable;
 
 /** Admits new members. */
 public final class MemberAdmission {
     /** Answered when the new member may start. */
     public static final Topic<Request, Topic.Nothing> ADMIT = new Topic<>("admit", Request.class, Topic.Nothing.class);
 
-    /** @param seen the index that the asked member had applied just before; null from earlier versions */
-    public record Request(
-            String id,
-            String name,
-            String address,
-            @Nullable Long seen) {}
+    /** @param seen the index that the asked member had applied just before */
+    public record Request(String id, String name, String address, long seen) {}
 
     private MemberAdmission() {}
 
     /** Raft would count the answers of the new member for a former one at its address, so that must have lost its role. */
     static Topic.Nothing admit(LocalMember member, JournalGroup group, Request request) {
         group.await(group.barrier());
-        if (request.seen() != null && request.seen() < member.lastRemoval()) {
+        if (request.seen() < member.lastRemoval()) {
             throw new IllegalStateException("a member was removed while this request was under way");
         }
         LogCommand.Admit admit = new LogCommand.Admit(request.id(), request.name(), request.address());

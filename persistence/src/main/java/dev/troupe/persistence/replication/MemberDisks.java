@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Asks the members how full their disks are. Those that are down, and those of earlier versions, give no answer. */
+/** Asks the members how full their disks are. Those that are down give no answer. */
 public final class MemberDisks implements JournalRoom.Members {
     private static final Topic<Topic.Nothing, Disk> TOPIC = new Topic<>("disk", Topic.Nothing.class, Disk.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);

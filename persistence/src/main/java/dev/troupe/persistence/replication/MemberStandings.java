@@ -41,8 +41,8 @@ final class MemberStandings {
      *
      * @param applied the index up to which it has applied the log
      * @param serving whether it works as a control node
-     * @param wantsLead see {@link ActiveNode}; earlier versions send neither this nor the load
-     * @param stalledMillis see {@link DiskStalls}; 0 from versions before 0.4.0
+     * @param wantsLead see {@link ActiveNode}
+     * @param stalledMillis see {@link DiskStalls}
      */
     record Standing(
             long applied,

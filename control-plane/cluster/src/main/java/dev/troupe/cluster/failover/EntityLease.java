@@ -102,9 +102,8 @@ public final class EntityLease implements NodeLease {
                 .askAll(asked, EntityLeaseVoter.RENEW, renewal, scale.millis(LONGEST_MILLIS), granted)
                 .thenAccept(votes -> {
                     if (granted.test(votes)) {
-                        boolean whole = votes.values().stream().allMatch(EntityLeaseVoter.Vote::stretches);
                         group.stretch().measured(renewed(askedAt), scale.nanos(USUAL_MILLIS));
-                        own.extendTo(askedAt + (whole ? duration.toNanos() : scale.nanos(DURATION_MILLIS)));
+                        own.extendTo(askedAt + duration.toNanos());
                         ownOnly();
                     }
                 });

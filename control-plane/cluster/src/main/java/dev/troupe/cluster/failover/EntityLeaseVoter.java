@@ -6,6 +6,7 @@ import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.Topic;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupState;
+import dev.troupe.protocol.node.ClusterFeature;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -62,7 +63,7 @@ final class EntityLeaseVoter {
      * A voter's answer.
      *
      * @param laterRoles those of a voter whose log has later ones than a {@link Renewal} names
-     * @param stretches false from earlier versions, which wait only for a lease of the usual length after their restart
+     * @param stretches always true; nodes without {@link ClusterFeature#AFTER_0_4} shorten their lease if it is missing
      */
     record Vote(boolean yes, @Nullable Roles laterRoles, boolean stretches) {
         Vote(boolean yes, @Nullable Roles laterRoles) {

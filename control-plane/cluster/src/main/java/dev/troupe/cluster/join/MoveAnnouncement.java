@@ -4,7 +4,6 @@ import dev.troupe.api.Authority;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.pki.client.RestClient;
-import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.log.FailureLog;
@@ -98,16 +97,9 @@ public final class MoveAnnouncement {
         URI server = Authority.https(address.host(), address.port());
         try (RestClient client =
                 RestClient.builder(server, tls.get()).timeout(TIMEOUT).build()) {
-            RestResponse answer = client.post(NodePaths.MOVED + "?address=" + Authority.of(node.address(), apiPort))
-                    .send();
-            if (answer.missing()) {
-                LOG.warn(
-                        "{} runs an older version: add \"{}\" to its troupe.worker.servers",
-                        name,
-                        Authority.of(node.address(), apiPort));
-            } else {
-                answer.orThrow(name);
-            }
+            client.post(NodePaths.MOVED + "?address=" + Authority.of(node.address(), apiPort))
+                    .send()
+                    .orThrow(name);
             told.add(name);
             return true;
         } catch (IOException | RuntimeException e) {

@@ -153,8 +153,7 @@ public final class FormerControlNodes {
             if (answer.ok()) {
                 LOG.info("the node at {} knows that the cluster was restored", host);
             } else {
-                String why = answer.missing() ? "it runs an older version, so turn it off" : answer.message();
-                FAILURES.warn("stop the former control node at", host, why);
+                FAILURES.warn("stop the former control node at", host, answer.message());
             }
             return answer.ok();
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {

@@ -2,7 +2,6 @@ package dev.troupe.cluster.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.Json;
 import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupMember;
@@ -76,14 +75,13 @@ class EntityLeaseVoterTest {
         Roles three = new Roles(Set.of("a", "b", "c"), Set.of(), Set.of());
         Roles five = new Roles(Set.of("a", "b", "c", "d", "e"), Set.of(), Set.of());
         EntityLeaseVoter.Vote informed = new EntityLeaseVoter.Vote(true, five);
-        EntityLeaseVoter.Vote ofTheLastRelease = Json.as(Json.read("{\"yes\":true}"), EntityLeaseVoter.Vote.class);
-        assertThat(ofTheLastRelease.stretches()).isFalse();
+        EntityLeaseVoter.Vote uninformed = new EntityLeaseVoter.Vote(true);
 
-        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", ofTheLastRelease), three))
+        assertThat(EntityLeaseVoter.grant(Map.of("a", uninformed, "b", uninformed), three))
                 .isTrue();
-        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", informed), three))
+        assertThat(EntityLeaseVoter.grant(Map.of("a", uninformed, "b", informed), three))
                 .isFalse();
-        assertThat(EntityLeaseVoter.grant(Map.of("a", ofTheLastRelease, "b", informed, "c", informed), three))
+        assertThat(EntityLeaseVoter.grant(Map.of("a", uninformed, "b", informed, "c", informed), three))
                 .isTrue();
     }
 

@@ -3,7 +3,6 @@ package dev.troupe.persistence.replication.raft;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupState;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +17,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -136,19 +134,9 @@ public final class RaftMember implements MemberLog {
         return division.getInfo().getCurrentTerm();
     }
 
-    /** A leader of 0.2.0 records each commit in an entry, of whose own commit followers learn only from the next heartbeat. */
     @Override
     public long committed() {
-        RaftLog log = division.getRaftLog();
-        long last = log.getLastCommittedIndex();
-        try {
-            while (last >= 0 && log.get(last) instanceof LogEntryProto entry && entry.hasMetadataEntry()) {
-                last--;
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return last;
+        return division.getRaftLog().getLastCommittedIndex();
     }
 
     @Override
