@@ -73,7 +73,7 @@ final class LocalVolumeDeletions {
             boolean isFirstRound = !listed.contains(orphan);
             boolean mayBeReclaimed = store.policy(name).equals(LocalVolumeStore.DELETE);
             if (!isFirstRound) {
-                // Older versions delete a volume without an object if its policy allows.
+                // A restore can bring its object back as released. That must not delete content that was kept.
                 store.setPolicy(name, "");
             }
             if (mayBeReclaimed ? !isFirstRound : isFirstRound) {

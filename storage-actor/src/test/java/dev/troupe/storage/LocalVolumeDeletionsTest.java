@@ -161,7 +161,7 @@ class LocalVolumeDeletionsTest {
         volumes.reconcileVolumes();
         assertIsOrphaned();
         assertThat(folder)
-                .as("what older versions delete by")
+                .as("the policy, which no longer allows a deletion")
                 .isDirectoryRecursivelyContaining(file ->
                         file.endsWith("volume-policies/pv") && file.toFile().length() == 0);
 

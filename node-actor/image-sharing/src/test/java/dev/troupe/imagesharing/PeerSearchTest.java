@@ -83,11 +83,11 @@ class PeerSearchTest {
     }
 
     @Test
-    void asksNoOlderNodeAndADeadOneOnceAMinute() throws Exception {
+    void asksNoNodeThatSharesNothingAndADeadOneOnceAMinute() throws Exception {
         nodes.addAll(List.of(
                 sharing("self"),
                 sharing("dead"),
-                NodeView.of(Builders.node("older").tree())));
+                NodeView.of(Builders.node("private").tree())));
         find(IMAGE, Duration.ofMillis(1));
         find(IMAGE, Duration.ofMillis(1));
         assertThat(asked).containsExactly("dead");

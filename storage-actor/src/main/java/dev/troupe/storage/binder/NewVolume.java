@@ -36,8 +36,7 @@ final class NewVolume {
                 .put("driver", LocalVolumes.DRIVER)
                 .put("volumeHandle", name(claim))
                 .putObject("volumeAttributes")
-                .put(SizeLimit.KEY, sizeLimit.text())
-                .put(LocalVolumes.FIRST_POLICY, storageClass.policy());
+                .put(SizeLimit.KEY, sizeLimit.text());
         ObjectNode term = spec.putObject("nodeAffinity")
                 .putObject("required")
                 .putArray("nodeSelectorTerms")

@@ -148,7 +148,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
         return ReconcileResult.all(writes);
     }
 
-    /** The nodes that may have the volume now. Those of older versions report only volumes that are attached. */
+    /** The nodes that may have the volume now. A Node that an earlier version has stored lists only attached volumes. */
     private Set<String> having(DriverVolume volume, List<User> users) {
         Set<String> nodes = new TreeSet<>(use.reporting(volume));
         use.attachments(volume.object().key().name()).forEach(attachment -> nodes.add(attachment.node()));
@@ -157,7 +157,7 @@ public final class VolumeAttachmentController implements Reconciler<String> {
     }
 
     private String nextHolder(DriverVolume volume, String holder, List<User> users, Set<String> having) {
-        // Older versions let several nodes share a volume without an attachment. These pods must be able to restart.
+        // Pods on several nodes may share a volume since before it had a holder. They must be able to restart.
         boolean isShared = (holder.equals(VolumeHolder.NOBODY) || holder.equals(VolumeHolder.EVERYBODY))
                 && users.stream()
                                 .filter(User::isRunning)

@@ -1,12 +1,10 @@
 package dev.troupe.storage.binder;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.controller.ReconcileLoop;
@@ -16,12 +14,8 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.PodClaims;
 import dev.troupe.storage.plan.VolumePhase;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,15 +31,9 @@ import org.apache.pekko.actor.typed.Behavior;
  * one of both has them: by a finalizer of each. It also keeps the {@link UnusedCondition} of claims.
  */
 public final class VolumeProtection implements Reconciler<ResourceKey> {
-    private static final String RETAIN = "Retain";
-
-    /** Longer than the interval in which nodes scan their volumes. */
-    private static final Duration NODE_SCAN_TIME = Duration.ofSeconds(40);
-
     private final ObjectWriter claimWriter;
     private final ObjectWriter volumeWriter;
     private final ObjectWriter classWriter;
-    private final InstantSource clock;
     private final VolumeDeletionNotices notices;
     private final AttributesClassUse classes = new AttributesClassUse();
     private final Map<ResourceKey, StoredObject> terminating = new HashMap<>();
@@ -56,9 +44,8 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         this.claimWriter = new ObjectWriter(context, "pvc-protection-controller");
         this.volumeWriter = new ObjectWriter(context, "pv-protection-controller");
         this.classWriter = new ObjectWriter(context, "volumeattributesclass-protection-controller");
-        this.clock = context.clock();
         this.notices = new VolumeDeletionNotices(volumeWriter);
-        this.unused = new UnusedCondition(claimWriter, clock);
+        this.unused = new UnusedCondition(claimWriter, context.clock());
     }
 
     public static Behavior<ReconcileLoop.Message> create(Controller.Context context) {
@@ -142,33 +129,13 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
     }
 
     private CompletionStage<ReconcileResult> releaseVolume(StoredObject volume) {
-        ObjectNode tree = volume.tree();
-        if (VolumePhase.of(tree) == VolumePhase.BOUND) {
+        if (VolumePhase.of(volume.tree()) == VolumePhase.BOUND) {
             return ReconcileResult.nothing();
-        }
-        Duration rest = untilNodeKnows(tree, clock.instant());
-        if (rest.isPositive()) {
-            return CompletableFuture.completedFuture(ReconcileResult.again(rest));
         }
         return notices.write(volume)
                 .thenCompose(told -> told.failed()
                         ? CompletableFuture.completedFuture(told)
                         : release(volume, ProtectedStrategy.VOLUME_FINALIZER, volumeWriter));
-    }
-
-    /**
-     * How long a deleted volume must stay so that its node sees its reclaim policy. Otherwise a node of an older version could delete the
-     * content of a volume whose policy was changed to {@code Retain} immediately before.
-     */
-    static Duration untilNodeKnows(JsonNode volume, Instant now) {
-        JsonNode source = volume.at("/spec/csi");
-        boolean isRetained = Json.text(source, "driver").equals(LocalVolumes.DRIVER)
-                && Json.text(volume.path("spec"), "persistentVolumeReclaimPolicy")
-                        .equals(RETAIN)
-                && !Json.text(source.path("volumeAttributes"), LocalVolumes.FIRST_POLICY)
-                        .equals(RETAIN);
-        Instant deleted = ObjectMetaView.of(volume).deletionTimestamp();
-        return isRetained && deleted != null ? Duration.between(now, deleted.plus(NODE_SCAN_TIME)) : Duration.ZERO;
     }
 
     private static CompletionStage<ReconcileResult> release(

@@ -11,8 +11,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
-import java.time.Duration;
-import java.time.Instant;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,16 +99,5 @@ class VolumeProtectionTest {
         assertThat(cluster.committed(Resources.VOLUME_ATTRIBUTES_CLASSES)).hasSize(1);
         cluster.delete(volume);
         awaitGone(Resources.VOLUME_ATTRIBUTES_CLASSES);
-    }
-
-    @Test
-    void aNodeHasTimeToSeeThatAVolumeIsRetained() {
-        ObjectNode volume = tree("""
-            {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}, "spec": {"persistentVolumeReclaimPolicy": "Retain",
-             "csi": {"driver": "local.troupe.dev", "volumeAttributes": {"local.troupe.dev/reclaim-policy": "Delete"}}}}""");
-        Instant now = Instant.parse("2026-01-01T00:00:10Z");
-        assertThat(VolumeProtection.untilNodeKnows(volume, now)).isEqualTo(Duration.ofSeconds(30));
-        ((ObjectNode) volume.at("/spec/csi/volumeAttributes")).put("local.troupe.dev/reclaim-policy", "Retain");
-        assertThat(VolumeProtection.untilNodeKnows(volume, now)).isZero();
     }
 }

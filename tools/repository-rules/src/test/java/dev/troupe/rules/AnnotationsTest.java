@@ -27,7 +27,7 @@ class AnnotationsTest {
     private static final List<String> OTHER_NAMES = List.of("""
             troupe.dev/ .troupe.dev/ bgp.troupe.dev/ troupe.dev/NodeLost troupe.dev/CertificatesReady troupe.dev/gateway
             troupe.dev/ingress troupe.dev/pod local.troupe.dev/volume-operation local.troupe.dev/volume-move
-            troupe.dev/start troupe.dev/service-account-keys troupe.dev/rollout-guard local.troupe.dev/reclaim-policy
+            troupe.dev/start troupe.dev/service-account-keys troupe.dev/rollout-guard
             runtime.troupe.dev/host-ports bgp.troupe.dev/NAME""".split("\\s+", -1));
 
     private static final String TEXT = """

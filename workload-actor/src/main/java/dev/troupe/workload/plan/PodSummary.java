@@ -68,8 +68,7 @@ public record PodSummary(
         }
         ConditionView loss = status.condition(NodeLost.CONDITION);
         boolean lost = loss.isTrue();
-        // Agents of older versions do not know the condition, and only report the pod as ready again.
-        Instant returnedAt = lost ? readySince : loss.lastTransitionTime();
+        Instant returnedAt = lost ? null : loss.lastTransitionTime();
         ObjectHeader header = pod.header();
         ObjectMetaView metadata = view.metadata();
         String controller = header.controllerUid();

@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ReplicaSet whose pods have the condition {@link NodeLost}. */
 class LostReplicasTest {
@@ -74,12 +72,10 @@ class LostReplicasTest {
         return originals;
     }
 
-    /** An agent of an older version leaves the condition as it is. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theReplacementGoesWhenTheOriginalIsReadyAgain(boolean conditionStays) {
+    @Test
+    void theReplacementGoesWhenTheOriginalIsReadyAgain() {
         List<ResourceKey> originals = loseOne();
-        report(originals.getFirst(), conditionStays, true);
+        report(originals.getFirst(), false, true);
         assertThat(alive()).containsExactlyInAnyOrderElementsOf(originals);
     }
 

@@ -57,7 +57,7 @@ public record NodeCredentials(
             encryption = Objects.requireNonNullElse(encryption, "");
         }
 
-        /** What is usual is left out, so that a cluster of IPv4 alone tells the same as in older releases. */
+        /** Default values are left out. */
         public static Network of(
                 ClusterNetwork ranges,
                 Overlay overlay,

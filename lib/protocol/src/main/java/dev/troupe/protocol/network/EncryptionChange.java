@@ -26,7 +26,7 @@ final class EncryptionChange {
         }
     }
 
-    /** A node without the annotation has no network of its own, or is of an older release, which is refused before. */
+    /** A node without the annotation has no network of its own. */
     private static Optional<String> lack(NodeView node) {
         return Optional.of(node.metadata().annotation(EncryptionKeys.SUPPORT))
                 .filter(told -> !told.isEmpty() && !told.equals(EncryptionKeys.SUPPORTED));

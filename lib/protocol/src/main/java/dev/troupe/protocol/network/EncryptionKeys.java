@@ -2,7 +2,7 @@ package dev.troupe.protocol.network;
 
 /** What a Node object says about the encryption of packets between nodes. */
 public final class EncryptionKeys {
-    /** The annotation of a node that can encrypt: {@link #SUPPORTED}, or what its host lacks. Older releases have none. */
+    /** The annotation of a node that can encrypt: {@link #SUPPORTED}, or what its host lacks. */
     public static final String SUPPORT = "troupe.dev/wireguard";
 
     /** The value of {@link #SUPPORT} on a host that lacks nothing. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Decides whether a running cluster can change its {@link ClusterNetwork}, from what the API has. */
 public final class NetworkChange {
-    /** The annotation of a Node with the network that it had at its start. Older releases have none. */
+    /** The annotation of a Node with the network that it had at its start. */
     public static final String ANNOTATION = "troupe.dev/network";
 
     /** The condition of a Node that cannot use a family of the cluster. */
@@ -57,9 +57,7 @@ public final class NetworkChange {
         }
     }
 
-    /**
-     * The cluster's network: that of the ConfigMap, or else the one that the nodes tell. Empty if all are of older releases.
-     */
+    /** The cluster's network: that of the ConfigMap, or else the one that the nodes tell. Empty if none has told it yet. */
     public static Optional<ClusterNetwork> present(Optional<JsonNode> configMap, List<NodeView> nodes) {
         return configMap
                 .flatMap(NetworkChange::ifValid)
@@ -89,15 +87,6 @@ public final class NetworkChange {
         if (present.equals(Optional.of(wanted))) {
             return;
         }
-        List<String> older = nodes.stream()
-                .filter(node -> node.status().kubeletVersion().endsWith("-troupe")
-                        && toldBy(node).isEmpty())
-                .map(node -> node.metadata().name())
-                .toList();
-        if (!older.isEmpty()) {
-            throw new IllegalArgumentException("these nodes run a release of Troupe that cannot follow a change of the"
-                    + " network: " + String.join(", ", older) + "; upgrade or delete them first");
-        }
         ClusterNetwork before =
                 present.orElseThrow(() -> new IllegalArgumentException("no node has told the cluster's network yet"));
         before.requireSuccessor(wanted);
@@ -105,8 +94,13 @@ public final class NetworkChange {
             EncryptionChange.check(nodes, wanted.encryption());
         }
         if (wanted.families().size() > before.families().size()) {
-            nodes.stream().filter(node -> toldBy(node).isPresent()).forEach(node -> checkAdded(node, wanted));
+            nodes.stream().filter(NetworkChange::isOfTroupe).forEach(node -> checkAdded(node, wanted));
         }
+    }
+
+    /** A stored Node may lack the annotation while its machine is away. It still needs a subnet when it returns. */
+    private static boolean isOfTroupe(NodeView node) {
+        return toldBy(node).isPresent() || node.status().kubeletVersion().endsWith("-troupe");
     }
 
     private static void checkAdded(NodeView node, ClusterNetwork wanted) {

@@ -7,7 +7,7 @@ package dev.troupe.protocol.node;
  * @param longestMillis how long one may last
  * @param broken whether one has not ended yet
  * @param failure why the last one has not happened; empty if it has
- * @param holdsPodFaults whether it can pause containers and cut pods, which nodes of 0.3.0 cannot
+ * @param holdsPodFaults always true; clients without {@link ClusterFeature#AFTER_0_4} refuse the faults of pods if it is missing
  */
 public record NodeChaosState(
         boolean enabled, long longestMillis, boolean broken, String failure, boolean holdsPodFaults) {}

@@ -8,7 +8,7 @@ package dev.troupe.protocol.node;
  *   <li>{@code GET feed}: an endless stream of JSON lines. First all existing objects as {@code ADDED}, then
  *       {@code SYNCED}, then changes; {@code HEAD} every one or two seconds and on request. {@code ?atLeast=REVISION} waits until
  *       this control node has applied that revision. Intermediate versions of an object may be left out. See also
- *       {@link #RESUME} and {@link #DELTAS}, which control nodes of earlier versions ignore.
+ *       {@link #RESUME} and {@link #DELTAS}.
  *   <li>{@code GET head}: the committed head. The feed then sends a {@code HEAD} line with at least this revision.
  *   <li>{@code POST lease}: renews the worker's lease. {@code DELETE lease}: the worker shuts down in order.
  *   <li>{@code POST certificate}: renews the certificate with which the node authenticated. {@code certificateRequest}

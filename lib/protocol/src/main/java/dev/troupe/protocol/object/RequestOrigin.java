@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param requestId its header {@code Audit-ID}; null if neither the client nor the server has given it one
  * @param traceparent the span that caused the write, as in the header {@code traceparent}; null if it is not traced
- * @param cause is stored in the row; nodes of earlier versions ignore it
+ * @param cause is stored in the row
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RequestOrigin(

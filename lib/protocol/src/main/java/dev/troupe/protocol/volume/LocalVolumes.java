@@ -15,9 +15,6 @@ public final class LocalVolumes {
     /** The default class of every cluster. */
     public static final String CLASS = "standard";
 
-    /** An attribute of a volume: the reclaim policy with which it was created. */
-    public static final String FIRST_POLICY = "local.troupe.dev/reclaim-policy";
-
     private LocalVolumes() {}
 
     /** What a claim asks of a new volume of this provisioner, and will not get. It is bound nevertheless. */

@@ -15,10 +15,10 @@ public final class TransferPod {
     /** On a claim: the name of an import's directory. While the volume has that directory, no pod starts with it except an import. */
     public static final String ANNOTATION = "troupe.dev/import";
 
-    /** The directory that keeps pods out on nodes of 0.3.0. */
+    /** The directory of the {@link #SIGN}. */
     public static final String GUARD = ".troupe-import";
 
-    /** A file that a volume has during an import, also one of 0.3.0. It is all that a copy of the volume shows. */
+    /** A file that a volume has during an import. It is all that a copy of the volume shows. */
     public static final String SIGN = GUARD + "/switching";
 
     public static final String SUSPICION = "the volume has the file " + SIGN

@@ -36,14 +36,17 @@ class NetworkChangeTest {
     }
 
     @Test
-    void theOtherFamilyCanBeAddedUnlessANodeIsOlder() {
+    void theOtherFamilyCanBeAddedIfItSuitsEachNodeOfTroupe() {
         NodeView foreign = node("foreign", "", "v1.36.0");
         assertThatCode(() -> NetworkChange.check(Optional.empty(), List.of(NEW, foreign), BOTH))
                 .doesNotThrowAnyException();
+        List<NodeView> withOneAway = List.of(node("away", "", "v1.36.0-troupe"), foreign, NEW);
+        assertThatCode(() -> NetworkChange.check(Optional.empty(), withOneAway, BOTH))
+                .doesNotThrowAnyException();
+        ClusterNetwork overlapping = ClusterNetwork.of("10.17.0.0/16,2001:db8::/56", "10.96.0.0/12,fd96::/108");
         assertThatIllegalArgumentException()
-                .isThrownBy(() ->
-                        NetworkChange.check(Optional.empty(), List.of(NEW, node("old", "", "v1.36.0-troupe")), BOTH))
-                .withMessageContaining("cannot follow a change of the network: old;");
+                .isThrownBy(() -> NetworkChange.check(Optional.empty(), withOneAway, overlapping))
+                .withMessageContaining("of node away");
     }
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the guard must remember across failovers about one workload or namespace. It is stored as JSON (ADR 112),
+ * What the guard must remember across failovers about one workload or namespace. It is stored as JSON,
  * which the previous release must be able to read (ADR 112).
  *
  * @param author who set the annotation that asks for the guard
@@ -195,15 +195,7 @@ public record GuardNotes(
             @JsonProperty("shown") Report report,
             @Nullable Hold hold,
             List<List<String>> undone)
-            implements Guarding {
-        /** The previous release fails on a phase that it does not know. */
-        @JsonProperty("report")
-        Report compatibleReport() {
-            return report.phase == GuardPhase.UNDOING
-                    ? new Report(GuardPhase.UNDONE, report.message, report.at)
-                    : report;
-        }
-    }
+            implements Guarding {}
 
     public GuardNotes by(@Nullable Author ofGuard, @Nullable Author ofPause) {
         return new GuardNotes(uid, ofGuard, ofPause, running, images, guarding);

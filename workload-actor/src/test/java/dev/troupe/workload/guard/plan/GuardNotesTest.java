@@ -18,6 +18,18 @@ class GuardNotesTest {
         assertThat(written.toString()).doesNotContainIgnoringCase("healthy", "decision");
     }
 
+    /** Versions 0.3.0 and 0.4.0 have stored a second report. */
+    @Test
+    void readsARecoveryWithTwoReports() {
+        var stored = Json.read("""
+                {"undo": {"watched": {}, "sentence": {}}, "shown": {"message": "waits"}, "report": {"message": "done"}}""");
+        GuardNotes.Guarding state = Json.as(stored, GuardNotes.Guarding.class);
+        assertThat(state).isInstanceOf(GuardNotes.Recovering.class);
+        assertThat(state.report().message()).isEqualTo("waits");
+        assertThat(Json.toTree(state).at("/shown/message").asText()).isEqualTo("waits");
+        assertThat(Json.toTree(state).has("report")).isFalse();
+    }
+
     @Test
     void storesTheImagesOfATemplateAsABareMap() {
         var stored = Json.read("""
