@@ -14,7 +14,7 @@ shopt -s inherit_errexit
 export TAR_OPTIONS='--sparse --numeric-owner --acls --xattrs --xattrs-include=*'
 step=$1 work=$2 argument=${3-}
 
-# Its file "switching" shows in copies of the volume that they are incomplete. It is the import's only if it has a file named WORK.
+# Nodes of 0.3.0 do not read the claim, but start no pod while this directory exists. It is the import's only if it has a file named WORK.
 guard=.troupe-import
 
 # The lost+found of the file system. One that has files is data like any other.

@@ -129,10 +129,10 @@ class ITTransferScript {
                 break;
             }
             if (inOld.equals("true") && !Files.exists(folder.resolve("volume").resolve(TransferPod.SIGN))) {
-                String forOlderNodes = shell("cp -a volume seen; rm -rf seen/" + WORK) + content("seen");
+                String ofACopy = shell("cp -a volume seen; rm -rf seen/" + WORK) + content("seen");
                 assertThat(contents)
                         .as("without the guard, after %d calls", calls)
-                        .containsValue(forOlderNodes);
+                        .containsValue(ofACopy);
                 shell("rm -r seen");
             }
             boolean isCommitted = isSwitched || Files.exists(folder.resolve("volume/" + WORK + "/replaced"));
