@@ -55,9 +55,11 @@ public final class DecidedWrites {
         WriteOptions withResult = options.admitted(new Admission(current.revision(), result), Duration.ZERO);
         if (request instanceof WriteRequest.Patch patch && patch.type() == PatchType.JSON) {
             // Only this type is never sent twice. A second copy would be stale, and the request would be applied again.
-            return new WriteRequest.Patch(request.key(), subresource, PatchType.JSON, Json.write(Json.array()), withResult);
+            return new WriteRequest.Patch(
+                    request.key(), subresource, PatchType.JSON, Json.write(Json.array()), withResult);
         }
-        return new WriteRequest.Patch(request.key(), subresource, PatchType.MERGE, Json.write(Json.object()), withResult);
+        return new WriteRequest.Patch(
+                request.key(), subresource, PatchType.MERGE, Json.write(Json.object()), withResult);
     }
 
     /** @param current has the revision that the write expects; null if there is no object */
