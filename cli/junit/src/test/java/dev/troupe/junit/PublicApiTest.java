@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Users' tests depend on the public API, so a line of public-api.txt that is released must stay. */
+/** Users' tests depend on the public API, so a line of the last release goes only with an upgrade step in the CHANGELOG. */
 class PublicApiTest {
     private static final Path CLASSES = Path.of("target/classes/dev/troupe/junit");
     private static final int JAVA_17 = 61;

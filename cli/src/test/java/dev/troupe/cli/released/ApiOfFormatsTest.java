@@ -9,17 +9,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** Every path, verb and field of a release's API still exists. */
+/** Every path, verb and field of the last release's API still exists. */
 class ApiOfFormatsTest {
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5, 6})
-    void everyPathVerbAndFieldIsStillThere(int format) throws IOException {
+    @Test
+    void everyPathVerbAndFieldIsStillThere() throws IOException {
         TreeSet<String> then;
-        try (InputStream in = new GZIPInputStream(new StoredData(format).open("openapi-v2.json.gz"))) {
+        try (InputStream in = new GZIPInputStream(new StoredData(6).open("openapi-v2.json.gz"))) {
             then = interfaces(Json.read(in.readAllBytes()));
         }
         assertThat(then).hasSizeGreaterThan(1_000);

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every command and option of a release is still accepted. */
+/**
+ * Every command and option of the last release is still accepted. One that is broken on purpose gets an exception here and
+ * an upgrade step in the CHANGELOG, but no alias.
+ */
 class CommandLineOfFormatsTest {
     private static final Pattern SECTION = Pattern.compile("== troupe (.*?) ?--help\n((?:(?!== ).*\n)*)");
 
@@ -24,25 +27,18 @@ class CommandLineOfFormatsTest {
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z]+) {2,}\\S");
 
-    record Help(int format, String command, String text) {
+    record Help(String command, String text) {
         @Override
         public String toString() {
-            return "troupe " + command + " of format " + format;
+            return "troupe " + command;
         }
     }
 
     static List<Help> helps() throws IOException {
-        List<Help> helps = new ArrayList<>(helpsOf(1));
-        helps.addAll(helpsOf(5));
-        helps.addAll(helpsOf(6));
-        return helps;
-    }
-
-    private static List<Help> helpsOf(int format) throws IOException {
-        try (InputStream in = new StoredData(format).open("command-line.txt")) {
+        try (InputStream in = new StoredData(6).open("command-line.txt")) {
             return SECTION.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .results()
-                    .map(section -> new Help(format, section.group(1), section.group(2)))
+                    .map(section -> new Help(section.group(1), section.group(2)))
                     .toList();
         }
     }

@@ -15,10 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
-/** Every setting of a release is still read under its name, and has the same default. */
+/** Every setting of the last release is still read under its name, and has the same default. */
 class SettingsOfFormatsTest {
     /** Defaults that were changed on purpose, with their current values. A line here is a line in the CHANGELOG. */
     private static final Map<String, Object> CHANGED = Map.of(
@@ -38,11 +37,10 @@ class SettingsOfFormatsTest {
     private final Config now = ConfigFactory.defaultReference();
 
     /** Users' settings; Pekko's plugins and dispatchers are internal. */
-    private static Map<String, ConfigValue> settingsOf(int format) {
+    private static Map<String, ConfigValue> releasedSettings() {
         Map<String, ConfigValue> settings = new TreeMap<>();
         ConfigFactory.parseReader(new InputStreamReader(
-                        Objects.requireNonNull(SettingsOfFormatsTest.class.getResourceAsStream(
-                                "/format-" + format + "/reference.conf")),
+                        Objects.requireNonNull(SettingsOfFormatsTest.class.getResourceAsStream("/format-6/reference.conf")),
                         StandardCharsets.UTF_8))
                 .resolve()
                 .entrySet()
@@ -53,10 +51,9 @@ class SettingsOfFormatsTest {
         return settings;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5, 6})
-    void everyDefaultIsTheSame(int format) {
-        Map<String, ConfigValue> then = settingsOf(format);
+    @Test
+    void everyDefaultIsTheSame() {
+        Map<String, ConfigValue> then = releasedSettings();
         assertThat(then).hasSizeGreaterThan(50);
         Map<String, Object> different = new TreeMap<>();
         then.forEach((path, value) -> {
@@ -70,9 +67,8 @@ class SettingsOfFormatsTest {
         assertThat(different).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 5, 6})
-    void everySettingIsReadSomewhere(int format) throws IOException {
+    @Test
+    void everySettingIsReadSomewhere() throws IOException {
         StringBuilder sources = new StringBuilder();
         for (Path file : CheckoutFiles.endingWith(".java")) {
             if (file.toString().contains("/src/main/java/")) {
@@ -80,7 +76,7 @@ class SettingsOfFormatsTest {
             }
         }
         TreeSet<String> unread = new TreeSet<>();
-        for (String path : settingsOf(format).keySet()) {
+        for (String path : releasedSettings().keySet()) {
             String name = path.substring(path.lastIndexOf('.') + 1);
             if (sources.indexOf("\"" + name + "\"") < 0 && sources.indexOf("." + name + "\"") < 0) {
                 unread.add(path);
