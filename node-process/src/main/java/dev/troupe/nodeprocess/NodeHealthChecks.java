@@ -60,7 +60,7 @@ public final class NodeHealthChecks {
         readiness.put(
                 "shutdown",
                 () -> CoordinatedShutdown.get(system).getShutdownReason().map(why -> "this node stops: " + why));
-        return new HealthChecks(always, readiness, ClusterSingletons.FORMER_NAMES);
+        return new HealthChecks(always, readiness);
     }
 
     /** Waits for any reply; empty if one comes in time, otherwise {@code trouble} and the reason. */

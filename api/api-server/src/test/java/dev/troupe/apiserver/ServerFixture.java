@@ -216,8 +216,7 @@ public final class ServerFixture implements AutoCloseable {
                 SimulatedWorkers.NONE,
                 new HealthChecks(
                         checks,
-                        Map.of("scheduler", () -> health.getOrDefault("scheduler", Optional.empty())),
-                        Map.of("planner", "scheduler")),
+                        Map.of("scheduler", () -> health.getOrDefault("scheduler", Optional.empty()))),
                 ReversingCipher.INSTANCE,
                 clock,
                 // The tests of the module history register theirs.

@@ -33,14 +33,6 @@ import org.apache.pekko.pattern.StatusReply;
 
 /** Runs the controllers of the {@link SingletonTable} in a real cluster. */
 public final class ClusterSingletons {
-    /** Names of checks in the first release, which monitoring may still use, and their current names. */
-    public static final Map<String, String> FORMER_NAMES = Map.of(
-            "endpoints-keeper", "endpoints-controller",
-            "ingress-keeper", "ingress-status-controller",
-            "claim-keeper", "service-ip-repair-controller",
-            "balancer-keeper", "load-balancer-controller",
-            "controller-waker", "controller-activator");
-
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
     private static final Executor AFTER_A_PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 

@@ -103,10 +103,7 @@ public final class LogLevels {
         if (!LOGGER_NAME.matcher(name).matches()) {
             throw new IllegalArgumentException("\"" + name + "\" is no name of a class or a package");
         }
-        if (isOwn(name)) {
-            return FormerLoggerNames.translate(name);
-        }
-        if (loggers.exists(name) != null) {
+        if (isOwn(name) || loggers.exists(name) != null) {
             return List.of(name);
         }
         String ending = '.' + name.substring(name.lastIndexOf('.') + 1);

@@ -47,18 +47,11 @@ class LogLevelsTest {
     }
 
     @Test
-    void theFormerNamesOfLoggersStillWork() {
-        levels.set("dev.troupe.server.NodeServer", "debug");
-        levels.set("dev.troupe.service.dns", "trace");
-        assertThat(levels.overrides())
-                .isEqualTo(Map.of("dev.troupe.nodeprocess.NodeServer", Level.DEBUG, "dev.troupe.dns", Level.TRACE));
-
+    void aPackageCanBeNamedBeforeItHasLogged() {
         levels.set("dev.troupe.scheduler", "warn");
-        assertThat(of("dev.troupe.scheduler.Scheduler")).isEqualTo(Level.WARN);
-        assertThat(of("dev.troupe.placement.NodeTable")).isEqualTo(Level.WARN);
 
-        levels.set("dev.troupe.scheduler", "default");
-        assertThat(of("dev.troupe.placement.NodeTable")).isEqualTo(Level.INFO);
+        assertThat(levels.overrides()).isEqualTo(Map.of("dev.troupe.scheduler", Level.WARN));
+        assertThat(of("dev.troupe.scheduler.Scheduler")).isEqualTo(Level.WARN);
     }
 
     @Test

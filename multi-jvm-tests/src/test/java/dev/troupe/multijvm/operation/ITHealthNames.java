@@ -39,10 +39,6 @@ class ITHealthNames {
             "gateway-controller",
             "bgp-peer-controller");
 
-    /** Names of the first release, which monitoring may still use. */
-    private static final List<String> FORMER =
-            List.of("controller-waker", "endpoints-keeper", "ingress-keeper", "claim-keeper", "balancer-keeper");
-
     @Test
     void everyPartIsCheckedUnderItsName(Workspace workspace) {
         // A check fails if its part does not answer within seconds, which other tests can cause.
@@ -54,12 +50,6 @@ class ITHealthNames {
                 .contains(NAMES.stream().map(name -> "[+]" + name + " ok").toList());
         for (String name : NAMES) {
             assertThat(api.get("/readyz/" + name).code()).as(name).isEqualTo(200);
-        }
-        for (String name : FORMER) {
-            assertThat(api.get("/readyz/" + name).body()).as(name).isEqualTo("ok");
-            assertThat(api.get("/readyz?verbose&exclude=" + name).body())
-                    .contains(" excluded: ok\n")
-                    .doesNotContain("warn:");
         }
     }
 

@@ -10,12 +10,10 @@ import java.util.function.Supplier;
  *
  * @param always checks of all health endpoints: components without which this node cannot work
  * @param readiness additional checks of {@code /readyz}: conditions that may need action elsewhere, or time
- * @param formerNames previous names of checks, with their current ones; both are accepted
  */
 public record HealthChecks(
         Map<String, Supplier<Optional<String>>> always,
-        Map<String, Supplier<Optional<String>>> readiness,
-        Map<String, String> formerNames) {
+        Map<String, Supplier<Optional<String>>> readiness) {
     /** No checks. */
-    public static final HealthChecks NONE = new HealthChecks(Map.of(), Map.of(), Map.of());
+    public static final HealthChecks NONE = new HealthChecks(Map.of(), Map.of());
 }

@@ -32,12 +32,10 @@ public final class HealthHandler {
     private final Map<String, Supplier<Optional<String>>> always = new LinkedHashMap<>();
     private final Map<String, Supplier<Optional<String>>> ready = new LinkedHashMap<>();
 
-    private final Map<String, String> formerNames;
+    private final Map<String, String> kubernetesNames = KubernetesChecks.names(true);
     private final HealthMetrics metrics = new HealthMetrics();
 
     public HealthHandler(HealthChecks checks) {
-        formerNames = KubernetesChecks.names(true);
-        formerNames.putAll(checks.formerNames());
         always.put("ping", Optional::empty);
         always.putAll(checks.always());
         ready.putAll(always);
@@ -56,11 +54,11 @@ public final class HealthHandler {
             return null;
         }
         String check = slash < 0 ? "" : path.substring(slash + 1);
-        return check.isEmpty() ? all(endpoint, query) : one(endpoint, present(check));
+        return check.isEmpty() ? all(endpoint, query) : one(endpoint, ownName(check));
     }
 
-    private String present(String name) {
-        return formerNames.getOrDefault(name, name);
+    private String ownName(String name) {
+        return kubernetesNames.getOrDefault(name, name);
     }
 
     private @Nullable Answer one(String endpoint, String name) {
@@ -76,14 +74,14 @@ public final class HealthHandler {
 
     private Answer all(String endpoint, Query query) {
         Set<String> excluded =
-                query.all("exclude").stream().map(this::present).collect(Collectors.toCollection(HashSet::new));
+                query.all("exclude").stream().map(this::ownName).collect(Collectors.toCollection(HashSet::new));
         StringBuilder report = new StringBuilder();
         boolean healthy = true;
         Map<String, Optional<String>> reasons = reasons(endpoint, excluded);
         for (String name : reported(endpoint)) {
-            if (excluded.contains(present(name))) {
+            if (excluded.contains(ownName(name))) {
                 report.append("[+]").append(name).append(" excluded: ok\n");
-            } else if (reasons.getOrDefault(present(name), Optional.empty()).isEmpty()) {
+            } else if (reasons.getOrDefault(ownName(name), Optional.empty()).isEmpty()) {
                 report.append("[+]").append(name).append(" ok\n");
             } else {
                 healthy = false;
@@ -107,7 +105,7 @@ public final class HealthHandler {
     private List<String> reported(String endpoint) {
         List<String> names = new ArrayList<>(checks(endpoint).keySet());
         names.addAll(KubernetesChecks.names(endpoint.equals(READYZ)).keySet());
-        names.removeIf(name -> !checks(endpoint).containsKey(present(name)));
+        names.removeIf(name -> !checks(endpoint).containsKey(ownName(name)));
         return names;
     }
 

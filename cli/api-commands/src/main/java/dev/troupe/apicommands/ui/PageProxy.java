@@ -6,7 +6,6 @@ import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.access.MessageHead;
-import dev.troupe.pki.client.RestRequest;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -136,12 +135,7 @@ public final class PageProxy implements AutoCloseable {
                 }
                 byte[] body = pageFile ? new byte[0] : body(request, in);
                 browser.setSoTimeout(0);
-                cluster.pass(
-                        route.equals("POST /ui/undo") ? undo(request) : request,
-                        body,
-                        pageFile,
-                        in,
-                        browser.getOutputStream());
+                cluster.pass(request, body, pageFile, in, browser.getOutputStream());
             }
         }
     }
@@ -171,13 +165,6 @@ public final class PageProxy implements AutoCloseable {
             throw new EOFException("the body is incomplete");
         }
         return body;
-    }
-
-    /** The path that Troupe 0.1.0 has for an undo. */
-    private static MessageHead undo(MessageHead request) {
-        return new MessageHead("POST /troupe/undo HTTP/1.1", request.headers())
-                .only(name -> !name.equals("content-type"))
-                .with("content-type", RestRequest.JSON);
     }
 
     private static byte[] file(String name) throws IOException {

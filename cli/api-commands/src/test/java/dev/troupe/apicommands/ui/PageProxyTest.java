@@ -145,7 +145,7 @@ class PageProxyTest {
     @ValueSource(
             strings = {
                 "GET /api",
-                "POST /ui/undo",
+                "POST /troupe/undo",
                 "POST /ui/",
                 "GET /ui/..",
                 "GET /ui/../api",
@@ -250,13 +250,6 @@ class PageProxyTest {
         Socket browser = ask("GET /api", bearer());
         cluster.accept().close();
         assertThat(rest(browser)).startsWith("HTTP/1.1 503").contains("no connection to https://127.0.0.1:");
-    }
-
-    @Test
-    void anUndoAtItsFormerPathGoesToTheCluster() throws IOException {
-        Socket browser = ask("POST /ui/undo", bearer(), "Content-Length: 2");
-        write(browser, "{}");
-        assertThat(head(patient(cluster.accept())).firstLine()).isEqualTo("POST /troupe/undo HTTP/1.1");
     }
 
     @Test
