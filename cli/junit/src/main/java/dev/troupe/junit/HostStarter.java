@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Finds the host that another JVM of this run has started, or starts one. A link in the home directory leads to each host's directory. */
 final class HostStarter {
-    /** The shell cleans up after a host that is killed itself. */
-    private static final String HOST_OR_REMOVAL = "\"$@\" || \"$@\" --remove";
+    /** The shell cleans up after a host that is killed itself. With the exit code 2, it has refused its options and started nothing. */
+    private static final String HOST_OR_REMOVAL = "\"$@\" || [ $? = 2 ] || \"$@\" --remove";
 
     private static final Path TMP = Path.of("/tmp");
     private static final Path VAR_TMP = Path.of("/var/tmp");
@@ -71,7 +71,7 @@ final class HostStarter {
 
     private Path joinOrStart() throws IOException, InterruptedException {
         ProcessHandle run = build.orElse(ProcessHandle.current());
-        String identity = List.of(run.pid(), run.info().startInstant(), launcher, wish.options())
+        String identity = List.of(run.pid(), run.info().startInstant(), launcher, LibraryVersion.TEXT, wish.options())
                 .toString();
         Path link = Files.createDirectories(wish.settings().home().resolve("runs"))
                 .resolve(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
@@ -149,10 +149,9 @@ final class HostStarter {
         }
     }
 
-    private String noStart(String said) {
-        return said.contains("Unmatched argument")
-                ? launcher + " is older than this library; install the same version of both"
-                : launcher + " did not start, and said:\n" + said.strip();
+    /** A host of another version may not know the options, and then cannot name the cause itself. */
+    private String noStart(String said) throws IOException, InterruptedException {
+        return LibraryVersion.mismatch(launcher).orElse(launcher + " did not start, and said:\n" + said.strip());
     }
 
     /** It has a session of its own, so that Ctrl-C and a killed process group leave it time to clean up. */
@@ -163,6 +162,7 @@ final class HostStarter {
         }
         command.addAll(List.of("sh", "-c", HOST_OR_REMOVAL, "troupe-test-host", launcher.toString(), "test-host"));
         command.addAll(List.of(directory.toString(), "--home=" + wish.settings().home()));
+        command.add("--library=" + LibraryVersion.TEXT);
         command.add("--starter=" + ProcessHandle.current().pid());
         build.ifPresent(process -> command.add("--build=" + process.pid()));
         command.addAll(wish.options());

@@ -4,8 +4,10 @@ import dev.troupe.cli.testhost.HostedCluster;
 import dev.troupe.cli.testhost.RunDirectory;
 import dev.troupe.cli.testhost.RunMembers;
 import dev.troupe.cli.testhost.TestHost;
+import dev.troupe.version.TroupeVersion;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code troupe test-host DIR}. Released versions of the JUnit library depend on its options. */
+/** {@code troupe test-host DIR}. It serves only the JUnit library of its own version. */
 @Command(name = "test-host", hidden = true, description = "Keeps a cluster for one run of the JUnit library.")
 public final class TestHostCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", description = "The run's directory, which is removed at the end.")
@@ -21,6 +23,9 @@ public final class TestHostCommand implements Callable<Integer> {
 
     @Option(names = "--home", required = true, description = "What runs have in common.")
     private Path home = Path.of("");
+
+    @Option(names = "--library", description = "The version of the JUnit library, which must be that of this program.")
+    private @Nullable String library;
 
     @Option(names = "--starter", required = true, description = "The process id of the first JVM of the tests.")
     private long starter;
@@ -49,9 +54,23 @@ public final class TestHostCommand implements Callable<Integer> {
         if (remove) {
             run.removeIfAbandoned();
         } else {
+            checkLibrary();
             new TestHost(run, new RunMembers(starter, Optional.ofNullable(build))).serve(() -> start(run));
         }
         return 0;
+    }
+
+    /**
+     * The library of the last release is the only one that does not tell its version. The option can be required once
+     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4} goes.
+     */
+    private void checkLibrary() {
+        String theirs = Objects.requireNonNullElse(library, "0.4.0");
+        String own = TroupeVersion.TEXT.split("\\+", -1)[0];
+        if (!theirs.equals(own)) {
+            throw new IllegalArgumentException(
+                    "troupe-junit " + theirs + " cannot use Troupe " + own + "; use the same version of both");
+        }
     }
 
     private HostedCluster start(RunDirectory run) throws IOException {

@@ -11,7 +11,6 @@ import dev.troupe.apicommands.recording.Recordings;
 import dev.troupe.cli.image.JavaImage;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.script.PodScript;
-import dev.troupe.version.TroupeVersion;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,15 +89,13 @@ final class TestActions {
             case "load-images" -> images.load(writer(request), Path.of(request.text("file")));
             case "fault" -> turn(request).breakNode(fault(request), request.text("node"), request.timeout());
             case "repair" -> turn(request).repair(request.text("node"), request.timeout());
-            default ->
-                throw new IllegalArgumentException("Troupe " + TroupeVersion.TEXT + " cannot do "
-                        + request.text("action") + "; use the version of the library");
+            default -> throw new IllegalArgumentException("unknown action " + request.text("action"));
         }
     }
 
     private String beginTurn(TestRequest request) throws IOException, InterruptedException {
         String name = "turn " + turnNumbers.incrementAndGet();
-        boolean isExclusive = Boolean.parseBoolean(request.text("exclusive"));
+        boolean isExclusive = request.flag("exclusive");
         holdings.put(name, new TestTurn(cluster, turns, request.pid(), isExclusive));
         return name;
     }

@@ -13,9 +13,8 @@ record TestRequest(Properties fields) {
         return value;
     }
 
-    /** A missing field is false. */
     boolean flag(String name) {
-        return Boolean.parseBoolean(fields.getProperty(name));
+        return Boolean.parseBoolean(text(name));
     }
 
     long pid() {
