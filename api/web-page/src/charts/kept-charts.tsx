@@ -64,7 +64,7 @@ export function KeptCharts({ kind, object, span, instead }: ObjectProps & { span
   const query = new URLSearchParams({ ...about(placeOfObject({ kind, object })), ...bounds(span, end) });
   if (query.get("namespace") === "") query.delete("namespace");
   const { usage, failure } = useKept(`/troupe/usage?${query}`, end === null);
-  // A request of its own, whose failure is not shown: an earlier release refuses these metrics.
+  // The server sends these metrics only when they are named, and only the page of a pod shows them.
   const ofJvms = useKept(kind.kind === "Pod" ? `/troupe/usage?${query}&metrics=${JVM_METRICS}` : "", end === null).usage;
   const jvms = useMemo(() => (ofJvms ? jvmsOf(ofJvms, object) : []), [ofJvms, object]);
   const related = useRelatedChanges({ kind, object }, span, end);

@@ -48,14 +48,10 @@ export function PeriodChooser({ span, live }: { span: number | undefined; live: 
   );
 }
 
-const NO_SUCH_PATH = "the server could not find the requested resource";
-
 /** Why the past of something cannot be read. @param what such as "logs" */
 export function refusalText(failure: unknown, what: string): string {
-  const code = failure instanceof Refusal ? failure.code : 0;
-  if (code === 403) return `You may not read the kept ${what}: ${reason(failure)}`;
-  const isOlder = code === 404 && reason(failure) === NO_SUCH_PATH;
-  return isOlder ? `This control node runs an earlier release, which keeps no ${what}.` : reason(failure);
+  const isForbidden = failure instanceof Refusal && failure.code === 403;
+  return isForbidden ? `You may not read the kept ${what}: ${reason(failure)}` : reason(failure);
 }
 
 export const awayText = (node: string, why: string | undefined) => `The node ${node} is missing${why ? `: ${why}` : "."}`;

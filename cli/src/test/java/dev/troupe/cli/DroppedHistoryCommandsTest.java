@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +29,7 @@ class DroppedHistoryCommandsTest {
     void start(@TempDir Path folder) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(exchange.getRequestURI().getPath().equals("/troupe/space") ? 404 : 200, 0);
+            exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(HEAD);
             exchange.close();
         });
@@ -67,10 +66,5 @@ class DroppedHistoryCommandsTest {
             })
     void eachSaysSo(String command) {
         assertThat(errors(command)).contains("some were dropped");
-    }
-
-    @Test
-    void anEarlierReleaseIsNamedAsTheCause() {
-        assertThat(errors("history compact --writer dev")).contains("runs an earlier release, which has no --writer");
     }
 }

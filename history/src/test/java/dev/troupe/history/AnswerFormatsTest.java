@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The web page, older clients and users' scripts read these answers, so a change of a record must not change their text. */
+/** The web page, the last release's client and users' scripts read these answers, so a change of a record must not change their text. */
 class AnswerFormatsTest {
     private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: a}, data: %s}";
 

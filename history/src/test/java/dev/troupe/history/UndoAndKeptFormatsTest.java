@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The web page, older clients and users' scripts read these answers, so a change of a record must not change their text. The
+ * The web page, the last release's client and users' scripts read these answers, so a change of a record must not change their text. The
  * digest of a plan must not change either, because a control node of another version may get the confirmation.
  */
 class UndoAndKeptFormatsTest {

@@ -89,7 +89,7 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
         return !node.metadata().labels().containsKey(NodeKeys.CONTROL_LABEL);
     }
 
-    /** The nodes' own. Simulated nodes and those of the first release report none; then all get new ones. */
+    /** The nodes' own. Simulated nodes report none; then all get new ones. */
     private static List<IpNetwork> subnets(List<NodeView> nodes, ClusterCidr range) {
         List<IpNetwork> own = nodes.stream()
                 .flatMap(node -> IpNetwork.read(node.spec().podCIDR()).stream())
@@ -123,7 +123,7 @@ public record ForkSource(List<LocalFork.Node> nodes, List<String> leftOut, Local
                 told.nodePrefixV6());
     }
 
-    /** Older releases do not tell the range of pods. The smallest one with all nodes' subnets lies in it. */
+    /** Takes the smallest range of pods that has all nodes' subnets, which lies in the original's range. */
     private static LocalNetwork network(List<IpNetwork> subnets, String serviceCidr) {
         IpNetwork range = subnets.getFirst();
         while (!subnets.stream().allMatch(range::contains)) {

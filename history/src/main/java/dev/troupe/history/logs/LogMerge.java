@@ -190,7 +190,7 @@ final class LogMerge implements AutoCloseable {
         String reason = cause instanceof TimeoutException
                 ? "it does not answer"
                 : cause instanceof ApiException refusal && refusal.code() == 404
-                        ? "it was removed, or its version of Troupe keeps no logs"
+                        ? "it was removed"
                         // Without the request, which names nothing that helps.
                         : Failures.text(cause).replaceFirst("Get \"[^\"]*\": ", "");
         return Json.object().put("missing", node).put("reason", reason);

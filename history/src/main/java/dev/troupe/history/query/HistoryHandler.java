@@ -203,7 +203,10 @@ public final class HistoryHandler {
         };
     }
 
-    /** Servers of earlier releases ignore some filters, so the answer says that they were applied. */
+    /**
+     * The client of the last release refuses an answer that does not confirm its filters. The field goes with
+     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4}.
+     */
     private static ObjectNode head(JournalRange extent, Query query) {
         boolean filtered = query.has("labelSelector") || query.has("fieldSelector") || query.has("people");
         return filtered ? head(extent).put("filtered", true) : head(extent);

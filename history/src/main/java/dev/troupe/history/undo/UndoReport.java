@@ -42,7 +42,7 @@ record UndoReport(UndoSelection selection, UndoPlan plan, Map<ResourceKey, StepR
                 .toList();
     }
 
-    /** A step for data looks like one for an object, so that a client of an earlier version also shows it and asks. */
+    /** A step for data looks like one for an object, so that clients show it and ask in the same way. */
     UndoAnswer.PlanStep dataStep(ResourceKey key, String snapshot, List<String> warnings) {
         return step(key, "revert", snapshot, List.of(), List.of(), warnings);
     }

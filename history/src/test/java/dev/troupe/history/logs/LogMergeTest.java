@@ -66,10 +66,10 @@ final class LogMergeTest {
     }
 
     @Test
-    void mergesInOrderOfTimeAndNamesAnOlderNode() throws IOException {
+    void mergesInOrderOfTimeAndNamesARemovedNode() throws IOException {
         Map<String, String> answers = Map.of(
                 "a", "\n" + line(1, "one") + "\n" + line(4, "four"), "b", line(2, "two") + line(3, "three"), "old", "");
-        String missing = "{\"missing\":\"old\",\"reason\":\"it was removed, or its version of Troupe keeps no logs\"}";
+        String missing = "{\"missing\":\"old\",\"reason\":\"it was removed\"}";
 
         assertThat(merged("", answers)).containsExactly(missing, "one", "two", "three", "four");
         assertThat(merged("tail=2", answers)).containsExactly(missing, "three", "four");

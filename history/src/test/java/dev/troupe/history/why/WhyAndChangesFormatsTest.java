@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The web page, older clients and users' scripts read these answers, so a change of a record must not change their text. */
+/** The web page, the last release's client and users' scripts read these answers, so a change of a record must not change their text. */
 final class WhyAndChangesFormatsTest {
     private static final Instant BEGIN = Instant.parse("2020-11-25T10:00:00Z");
     private static final Pattern REVISION = Pattern.compile("(?<=revision\":|--since |--until )\\d{3,}");

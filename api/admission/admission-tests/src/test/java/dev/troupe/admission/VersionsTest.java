@@ -17,14 +17,12 @@ import dev.troupe.authentication.Tokens;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.customresource.CustomDefinition;
 import dev.troupe.pki.Egress;
-import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.testkit.InMemoryCluster;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -347,41 +345,14 @@ final class VersionsTest {
         ok(server.delete(V2 + "/a"));
 
         byte[] patch = Json.write(fields("metadata: {finalizers: null}"));
-        send(
-                server.cluster,
-                new WriteRequest.Patch(KEY, "", PatchType.MERGE, patch, WriteOptions.internal("test", Instant.now())));
+        send(new WriteRequest.Patch(KEY, "", PatchType.MERGE, patch, WriteOptions.internal("test", Instant.now())));
         assertThat(server.cluster.find(KEY)).isEmpty();
     }
 
-    @Test
-    void anEntityThatIgnoresTheNewOptionsStoresTheSameObjectAndOwners() throws Exception {
-        ObjectClient older = new OlderEntities(server.cluster);
-        for (String spec : List.of("{SIZE: 1, note: x}", "{SIZE: 2}")) {
-            send(older, apply("", "spec: " + spec));
-            assertThat(stored().at("/metadata/managedFields").findValuesAsText("operation"))
-                    .containsExactly("Apply");
-        }
-        send(older, apply("status", "status: {phase: Sent}"));
-
-        assertThat(stored().path("spec")).isEqualTo(fields("size: 2, colour: red, level: 1"));
-        assertThat(stored().at("/status/phase").asText()).isEqualTo("Sent");
-        assertThat(stored().at("/metadata/generation").asInt()).isEqualTo(2);
-        assertThat(stored().at("/metadata/managedFields/0/fieldsV1/f:spec").fieldNames())
-                .toIterable()
-                .containsExactly("f:" + size());
-    }
-
-    private WriteRequest apply(String subresource, String text) throws IOException {
-        byte[] config = parcel("v2", text).getBytes(StandardCharsets.UTF_8);
-        WriteOptions options =
-                WriteOptions.internal("test", Instant.now().plusSeconds(60)).inVersion("v2");
-        return new WriteRequest.Patch(KEY, subresource, PatchType.APPLY, config, options);
-    }
-
-    private void send(ObjectClient entities, WriteRequest request) {
+    private void send(WriteRequest request) {
         Conversions conversions =
                 new Conversions(new ConversionWebhook(new WebhookClient(server.cluster, Egress.ofProcess())));
-        new VersionedWrites(entities, kinds, conversions, InstantSource.system())
+        new VersionedWrites(server.cluster, kinds, conversions, InstantSource.system())
                 .write(request)
                 .toCompletableFuture()
                 .join();

@@ -94,7 +94,7 @@ final class LivePastUsages implements PastUsages {
             String why = cause instanceof TimeoutException
                     ? "it does not answer"
                     : Failures.text(cause).replaceFirst("^Get \"[^\"]*\": ", "");
-            answers.missing().put(node, code == 404 ? "it runs an older version, which records no usage" : why);
+            answers.missing().put(node, why);
             return code == 413 ? UsageTable.MAX_POINTS + 1 : 0;
         }
     }

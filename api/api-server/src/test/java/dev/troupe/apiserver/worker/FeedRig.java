@@ -74,7 +74,7 @@ final class FeedRig implements FeedLoop {
         feeds = new NodeFeeds(cluster, this, keptDeletions);
     }
 
-    /** @param resumes false for a worker that sends no parameters, as those of earlier versions */
+    /** @param resumes false for a worker that sends no parameters, and so gets whole objects */
     Worker connect(String name, boolean resumes) {
         Worker worker = new Worker(name, resumes);
         workers.add(worker);

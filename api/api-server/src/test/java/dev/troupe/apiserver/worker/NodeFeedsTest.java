@@ -179,16 +179,16 @@ class NodeFeedsTest {
     void aChangedEndpointIsADeltaForWorkersThatAsk() {
         ResourceKey slice = cluster.put(FeedRig.slice("web", 100)).key();
         Worker current = synced("w1", true);
-        Worker earlier = synced("w2", false);
+        Worker plain = synced("w2", false);
         StoredObject changed = cluster.edit(slice, tree -> {
             tree.withArray("endpoints").remove(3);
             tree.withObject("/endpoints/50/conditions").put("ready", false);
         });
         rig.pass(0);
         assertThat(current.heard).containsExactly("DELTA " + SLICE);
-        assertThat(earlier.heard).containsExactly("MODIFIED " + SLICE);
+        assertThat(plain.heard).containsExactly("MODIFIED " + SLICE);
         assertThat(current.feed.find(slice)).contains(changed);
-        assertThat(current.bytes).isLessThan(earlier.bytes / 10);
+        assertThat(current.bytes).isLessThan(plain.bytes / 10);
     }
 
     @Test

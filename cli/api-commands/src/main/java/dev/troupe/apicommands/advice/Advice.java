@@ -101,13 +101,9 @@ public final class Advice {
         return refused;
     }
 
-    /**
-     * The parameters of the request for the usage of a workload or a pod.
-     *
-     * @param withJvms servers of older versions refuse the metrics of JVMs
-     */
-    public static Map<String, String> query(ResourceKey key, String since, boolean withJvms) {
-        String metrics = Observed.METRICS + (withJvms ? ',' + ObservedJvm.METRICS : "");
+    /** The parameters of the request for the usage of a workload or a pod. */
+    public static Map<String, String> query(ResourceKey key, String since) {
+        String metrics = Observed.METRICS + ',' + ObservedJvm.METRICS;
         String object = key.resource() + '/' + key.name();
         return Map.of("namespace", key.namespace(), "object", object, "since", since, "metrics", metrics);
     }

@@ -65,10 +65,6 @@ record MachineRules(Map<String, NodeChaosState> nodes) {
             return Optional.of("chaos is not switched on on " + node
                     + "; its administrator can add troupe.chaos.enabled = true to its node.conf, and restart it");
         }
-        if (fault.pods().isPresent() && fault.action().has(Field.FOR) && !state.holdsPodFaults()) {
-            return Optional.of(node + " must be upgraded before it can do "
-                    + fault.action().text());
-        }
         Duration longest = Duration.ofMillis(state.longestMillis());
         boolean fits = fault.lasts().compareTo(SHORTEST) >= 0 && fault.lasts().compareTo(longest) <= 0;
         return fits || !fault.action().has(Field.FOR)

@@ -129,7 +129,7 @@ public final class MachineTarget extends ChaosTarget {
                 if (answer.ok()) {
                     states.put(node, Json.as(answer.body(), NodeChaosState.class));
                 } else {
-                    say.accept(node + ": " + (answer.missing() ? "its version has no chaos" : answer.message()));
+                    say.accept(node + ": " + answer.message());
                 }
             } catch (IOException e) {
                 say.accept(node + ": " + Failures.text(e));

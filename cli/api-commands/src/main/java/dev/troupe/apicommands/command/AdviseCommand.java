@@ -71,7 +71,7 @@ public final class AdviseCommand implements Callable<Integer> {
             List<StoredObject> ranges = listIfAllowed(api, Resources.LIMIT_RANGES, where);
             List<StoredObject> pods = listIfAllowed(api, Resources.PODS, where);
             for (int i = 0; i < workloads.size(); i++) {
-                JsonNode usage = usage(history, workloads.get(i));
+                JsonNode usage = history.document("GET", "usage", Advice.query(workloads.get(i).key(), "7d"));
                 if (i > 0) {
                     System.out.println("---");
                 }
@@ -96,20 +96,6 @@ public final class AdviseCommand implements Callable<Integer> {
         }
     }
 
-    private static JsonNode usage(HistoryClient history, StoredObject workload) throws IOException {
-        try {
-            return history.document("GET", "usage", Advice.query(workload.key(), "7d", true));
-        } catch (HistoryClient.NotFound e) {
-            throw new IOException("this cluster runs an older version, which records no usage", e);
-        } catch (IOException e) {
-            if (!Failures.text(e).contains("is none of")) {
-                throw e;
-            }
-            System.err.println("The advice ignores JVMs, because this cluster runs an older version.");
-            return history.document("GET", "usage", Advice.query(workload.key(), "7d", false));
-        }
-    }
-
     private static PresentPods podsOf(StoredObject workload, List<StoredObject> pods, HistoryClient history) {
         String owner = workload.key().resource() + '/' + workload.key().name();
         return new PresentPods(
@@ -121,7 +107,7 @@ public final class AdviseCommand implements Callable<Integer> {
                         "usage",
                         pod,
                         Advice.query(
-                                pod.key(), pod.metadata().creationTimestamp().toString(), true)),
+                                pod.key(), pod.metadata().creationTimestamp().toString())),
                 pod -> ask(
                         history,
                         "why",

@@ -50,7 +50,7 @@ public final class CaCommand implements Callable<Integer> {
                         .send();
                 if (map.missing()) {
                     throw new IOException(
-                            "this cluster has no CA for Ingresses: its Ingress proxy is disabled, or a control node has an older version");
+                            "this cluster has no CA for Ingresses: its Ingress proxy is disabled");
                 }
                 String pem = Json.text(
                         map.orThrow("the CA for Ingresses").body().path("data"), IngressCertificates.CA_FIELD);

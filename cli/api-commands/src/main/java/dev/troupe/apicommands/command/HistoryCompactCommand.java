@@ -67,11 +67,6 @@ public final class HistoryCompactCommand implements Callable<Integer> {
                 new HistoryClient(cluster.after(history.cluster()).credentials())) {
             JsonNode result = client.document("POST", "space", Map.of("writer", writer));
             System.out.println(result.path("deleted").asLong() + " rows were deleted; other people's history stays");
-        } catch (HistoryClient.NotFound e) {
-            throw new IOException(
-                    "this control node runs an earlier release, which has no --writer. Upgrade it, or use the"
-                            + " kubeconfig of one that is upgraded; troupe upgrade plan shows the versions",
-                    e);
         }
         return 0;
     }

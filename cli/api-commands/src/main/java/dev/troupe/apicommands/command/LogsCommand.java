@@ -84,8 +84,6 @@ public final class LogsCommand implements Callable<Integer> {
                 InputStream answer = client.open(erase ? "DELETE" : "GET", "logs", query())) {
             LogPrinter printer = new LogPrinter(format, System.out, System.err);
             return (erase ? printer.erased(answer) : printer.lines(answer)) ? 0 : 1;
-        } catch (HistoryClient.NotFound e) {
-            throw new IOException("this control node runs an earlier release, which keeps no logs", e);
         }
     }
 

@@ -147,6 +147,10 @@ public final class UndoCommand implements Callable<Integer> {
         return reply.answer();
     }
 
+    /**
+     * A server of the last release refuses {@code deleteData}, so it is sent only if it is set, until
+     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4} goes.
+     */
     private ObjectNode options() throws IOException {
         String named = given("--namespace", namespace);
         ObjectNode options = Json.object()
@@ -157,16 +161,11 @@ public final class UndoCommand implements Callable<Integer> {
                 .put("since", since)
                 .put("until", until)
                 .put("zone", ZoneId.systemDefault().getId())
-                .put("timeout", timeout);
-        // Earlier servers refuse these options.
-        if (volumes) {
-            options.put("volumes", true);
-        }
+                .put("timeout", timeout)
+                .put("volumes", volumes)
+                .put("pauseSync", pauseSync);
         if (deleteData) {
             options.put("deleteData", true);
-        }
-        if (pauseSync) {
-            options.put("pauseSync", true);
         }
         if (resume != null) {
             options.put("resume", given("--resume", resume));

@@ -26,15 +26,6 @@ public final class HistoryClient implements AutoCloseable {
 
     private final RestClient api;
 
-    /** The cluster does not know the route, or the object. */
-    public static final class NotFound extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        NotFound(String message) {
-            super(message);
-        }
-    }
-
     public HistoryClient(Credentials credentials) {
         this.api = credentials.client().connectTimeout(CONNECT_TIMEOUT).build();
     }
@@ -87,8 +78,7 @@ public final class HistoryClient implements AutoCloseable {
     private static InputStream open(RestRequest request) throws IOException {
         HttpResponse<InputStream> response = request.stream();
         if (response.statusCode() != OK) {
-            RestResponse refusal = RestResponse.read(response);
-            throw refusal.missing() ? new NotFound(refusal.message()) : new IOException(refusal.message());
+            throw new IOException(RestResponse.read(response).message());
         }
         return response.body();
     }

@@ -36,7 +36,7 @@ public final class HistoryQuery {
         return this;
     }
 
-    /** As {@link #text}, for a parameter that servers of earlier releases ignore. */
+    /** As {@link #text}, for a parameter that selects only some of the changes. */
     public HistoryQuery filter(String name, @Nullable String value) {
         isFiltered |= value != null && !value.isEmpty();
         return text(name, value);
@@ -111,10 +111,6 @@ public final class HistoryQuery {
     }
 
     private void begin(JsonNode head) {
-        if (isFiltered && !head.path("filtered").asBoolean()) {
-            throw new IllegalArgumentException(
-                    "this control node runs an earlier release, which has no selectors and no --people");
-        }
         moments.forEach((field, moment) ->
                 System.err.println(moment.understood(head.path(field).asLong())));
         sayWhatIsMissing(head);

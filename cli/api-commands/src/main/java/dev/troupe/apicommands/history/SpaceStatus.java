@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SpaceStatus {
     private SpaceStatus() {}
 
-    /** Null if no node answers, or only those of an earlier version. */
+    /** Null if no node answers. */
     public static @Nullable SpaceReport of(Credentials credentials, List<URI> servers) {
         return FirstAnswer.get(credentials, servers, "/troupe/space")
                 .map(report -> Json.mapper().convertValue(report, SpaceReport.class))

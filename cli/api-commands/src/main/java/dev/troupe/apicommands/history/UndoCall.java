@@ -44,14 +44,6 @@ public final class UndoCall {
             client.post("undo", Map.of("follow", "true"), options, this::receive);
         } catch (IOException e) {
             failure = Failures.text(e);
-            // Servers that have this route authorize it as another path.
-            if (e instanceof HistoryClient.NotFound || failure.contains("cannot post path")) {
-                failure =
-                        "this server cannot undo: it runs Troupe 0.1.0, or is no Troupe cluster. Use the troupe command of its version";
-            }
-        }
-        if (failure.contains("has no option volumes")) {
-            failure = "this server cannot undo the data of volumes: it runs an earlier Troupe";
         }
         if (report != null) {
             return Reply.of(report);

@@ -33,11 +33,7 @@ public record DumpDownload(RestClient api, DumpRequest request, Consumer<String>
     public long copyTo(OutputStream out) throws IOException {
         HttpResponse<InputStream> response = api.post(path()).stream();
         if (response.statusCode() != OK) {
-            String message = RestResponse.read(response).message();
-            throw new IOException(
-                    message.equals("Upgrade request required")
-                            ? "a control node or the pod's node runs an older version, which takes no dumps"
-                            : message);
+            throw new IOException(RestResponse.read(response).message());
         }
         try (InputStream in = new BufferedInputStream(response.body())) {
             long bytes = awaitDump(in);

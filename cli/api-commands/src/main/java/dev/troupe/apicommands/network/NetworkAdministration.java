@@ -37,18 +37,13 @@ public final class NetworkAdministration {
                 .toList();
     }
 
-    /** Empty if all nodes are of older releases. */
-    public Optional<ClusterNetwork> told() throws IOException {
-        return NetworkChange.present(configMap(), nodes());
-    }
-
-    /** @throws IOException also if all nodes are of older releases */
+    /** @throws IOException also if no node has reported the network */
     public ClusterNetwork present() throws IOException {
-        return told().orElseThrow(NetworkAdministration::older);
+        return NetworkChange.present(configMap(), nodes()).orElseThrow(NetworkAdministration::unreported);
     }
 
-    private static IOException older() {
-        return new IOException("the nodes run a release of Troupe that does not tell its network; upgrade them first");
+    private static IOException unreported() {
+        return new IOException("no node has reported the cluster's network yet");
     }
 
     /**
@@ -61,7 +56,7 @@ public final class NetworkAdministration {
         Optional<JsonNode> stored = configMap();
         List<NodeView> nodes = nodes();
         ClusterNetwork wanted =
-                change.apply(NetworkChange.present(stored, nodes).orElseThrow(NetworkAdministration::older));
+                change.apply(NetworkChange.present(stored, nodes).orElseThrow(NetworkAdministration::unreported));
         NetworkChange.check(stored, nodes, wanted);
         ObjectNode map = stored.map(ObjectNode.class::cast).orElseGet(NetworkAdministration::newMap);
         wanted.data().forEach(Json.child(map, "data")::put);

@@ -78,8 +78,6 @@ public final class Recordings {
             say.accept("It has no content of Secrets, but logs, ConfigMaps and environment values are in it.");
             RecordingText.missing(missing).forEach(say);
             return missing.stream().noneMatch(MissingNode::isNamedIn);
-        } catch (HistoryClient.NotFound e) {
-            throw new IOException("this control node runs an earlier release, which writes no recordings", e);
         }
     }
 

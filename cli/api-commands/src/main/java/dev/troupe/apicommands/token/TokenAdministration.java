@@ -14,14 +14,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, lists and revokes the bootstrap tokens of a running cluster, through its API. */
 public final class TokenAdministration {
     private static final String SECRETS = "/api/v1/namespaces/" + BootstrapTokenSecret.NAMESPACE + "/secrets";
     private static final int NOT_FOUND = 404;
-    private static final Set<Integer> NOT_TOLD = Set.of(403, NOT_FOUND, 405);
+    private static final int FORBIDDEN = 403;
 
     private final Administrator administrator;
 
@@ -53,13 +52,13 @@ public final class TokenAdministration {
         return JoinCommandLine.text(server(), token, authority, control);
     }
 
-    /** The cluster's endpoint, which may be newer than the kubeconfig. Older versions do not tell it, and not every user may ask. */
+    /** The cluster's endpoint, which may be newer than the kubeconfig. Not every user may ask. */
     private ServerAddress server() throws IOException {
         try {
             String endpoint = Json.text(administrator.get(JoinRequest.PATH), "endpoint");
             return endpoint.isEmpty() ? administrator.server() : ServerAddress.parse(endpoint);
         } catch (ApiException e) {
-            if (!NOT_TOLD.contains(e.code())) {
+            if (e.code() != FORBIDDEN) {
                 throw e;
             }
             return administrator.server();

@@ -36,18 +36,14 @@ public final class VolumeClient {
         this.api = api;
     }
 
-    /** @throws IllegalStateException if the server is too old */
+    /** @throws IllegalStateException if the server is no Troupe cluster */
     public static VolumeClient of(RestClient api) throws IOException {
         RestResponse group = api.get(GROUP).send();
-        if (group.missing()
-                || group.orThrow("troupe.dev/v1")
-                        .body()
-                        .path("resources")
-                        .valueStream()
-                        .noneMatch(resource -> Json.text(resource, "name").equals("volumeoperations"))) {
+        if (group.missing()) {
             throw new IllegalStateException(
-                    "this server cannot copy or move volumes: it runs an earlier Troupe, or is no Troupe cluster");
+                    "this server cannot copy or move volumes: it is no Troupe cluster");
         }
+        group.orThrow("troupe.dev/v1");
         return new VolumeClient(api);
     }
 

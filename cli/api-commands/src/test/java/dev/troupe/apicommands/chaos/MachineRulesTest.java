@@ -2,7 +2,6 @@ package dev.troupe.apicommands.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.troupe.api.Json;
 import dev.troupe.protocol.node.NodeChaosState;
 import java.util.List;
 import java.util.Map;
@@ -29,23 +28,6 @@ class MachineRulesTest {
                 .satisfiesExactly(
                         off -> assertThat(off).startsWith("faults[0]: chaos is not switched on on m2"),
                         silent -> assertThat(silent).contains("m3 does not say"));
-    }
-
-    @Test
-    void anOlderNodeTakesOnlyTheFaultsThatItKnows() {
-        NodeChaosState older = Json.as(
-                Json.read("{\"enabled\":true,\"longestMillis\":60000,\"broken\":false,\"failure\":\"\"}"),
-                NodeChaosState.class);
-        List<ScheduledFault> faults = Scenarios.parse("""
-            faults:
-              - {action: pause-containers, namespace: shop}
-              - {action: kill-containers, namespace: shop}
-              - {action: drain-node, node: m1}
-            """).faults();
-
-        assertThat(faults)
-                .flatMap(fault -> new MachineRules(Map.of("m1", older)).problems(fault, Set.of("m1")))
-                .containsExactly("faults[0]: m1 must be upgraded before it can do pause-containers");
     }
 
     @Test

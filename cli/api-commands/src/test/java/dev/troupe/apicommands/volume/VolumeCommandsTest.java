@@ -148,9 +148,9 @@ class VolumeCommandsTest {
     }
 
     @Test
-    void saysThatAServerIsTooOld() {
+    void saysThatAServerIsNoTroupeCluster() {
         answers.clear();
-        assertThatThrownBy(() -> VolumeClient.of(api)).hasMessageContaining("runs an earlier Troupe");
+        assertThatThrownBy(() -> VolumeClient.of(api)).hasMessageContaining("is no Troupe cluster");
     }
 
     @Test
