@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * an upgrade step in the CHANGELOG, but no alias.
  */
 class CommandLineOfFormatsTest {
-    private static final Pattern SECTION = Pattern.compile("== troupe (.*?) ?--help\n((?:(?!== ).*\n)*)");
+    private static final Pattern SECTION = Pattern.compile("\\$ troupe (.*?) ?--help\n((?:(?!\\$ troupe ).*\n)*)");
 
     /** An option at the start of its description, or among others in the first lines. */
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
