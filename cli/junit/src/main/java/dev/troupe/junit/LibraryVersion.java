@@ -38,7 +38,8 @@ final class LibraryVersion {
             if (!program.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return Optional.empty();
             }
-            Matcher printed = PRINTED.matcher(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            Matcher printed =
+                    PRINTED.matcher(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             return printed.find() ? Optional.of(printed.group(1)) : Optional.empty();
         } finally {
             program.destroy();

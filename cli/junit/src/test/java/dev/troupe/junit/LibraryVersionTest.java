@@ -48,14 +48,16 @@ class LibraryVersionTest {
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("troupe-junit " + LibraryVersion.TEXT + " cannot use " + home.resolve("troupe")
                         + ", which is Troupe " + version + "; use the same version of both");
-        assertThat(Files.readAllLines(home.resolve("calls")).get(0)).contains(" --library=" + LibraryVersion.TEXT + " ");
+        assertThat(Files.readAllLines(home.resolve("calls")).get(0))
+                .contains(" --library=" + LibraryVersion.TEXT + " ");
     }
 
     @Test
     void aProgramOfTheSameVersionShowsItsOwnFailureAndIsCleanedUp() throws IOException {
         ClusterWish wish = wishFor(LibraryVersion.TEXT, "no space left", 1);
 
-        assertThatThrownBy(() -> HostStarter.join(wish)).hasMessageContaining("did not start, and said:\nno space left");
+        assertThatThrownBy(() -> HostStarter.join(wish))
+                .hasMessageContaining("did not start, and said:\nno space left");
         assertThat(Files.readString(home.resolve("calls"))).contains(" --remove\n");
     }
 }

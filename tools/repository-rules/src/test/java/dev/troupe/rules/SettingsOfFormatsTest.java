@@ -40,7 +40,8 @@ class SettingsOfFormatsTest {
     private static Map<String, ConfigValue> releasedSettings() {
         Map<String, ConfigValue> settings = new TreeMap<>();
         ConfigFactory.parseReader(new InputStreamReader(
-                        Objects.requireNonNull(SettingsOfFormatsTest.class.getResourceAsStream("/format-6/reference.conf")),
+                        Objects.requireNonNull(
+                                SettingsOfFormatsTest.class.getResourceAsStream("/format-6/reference.conf")),
                         StandardCharsets.UTF_8))
                 .resolve()
                 .entrySet()

@@ -12,8 +12,7 @@ import java.util.function.Supplier;
  * @param readiness additional checks of {@code /readyz}: conditions that may need action elsewhere, or time
  */
 public record HealthChecks(
-        Map<String, Supplier<Optional<String>>> always,
-        Map<String, Supplier<Optional<String>>> readiness) {
+        Map<String, Supplier<Optional<String>>> always, Map<String, Supplier<Optional<String>>> readiness) {
     /** No checks. */
     public static final HealthChecks NONE = new HealthChecks(Map.of(), Map.of());
 }

@@ -71,7 +71,8 @@ public final class AdviseCommand implements Callable<Integer> {
             List<StoredObject> ranges = listIfAllowed(api, Resources.LIMIT_RANGES, where);
             List<StoredObject> pods = listIfAllowed(api, Resources.PODS, where);
             for (int i = 0; i < workloads.size(); i++) {
-                JsonNode usage = history.document("GET", "usage", Advice.query(workloads.get(i).key(), "7d"));
+                JsonNode usage = history.document(
+                        "GET", "usage", Advice.query(workloads.get(i).key(), "7d"));
                 if (i > 0) {
                     System.out.println("---");
                 }

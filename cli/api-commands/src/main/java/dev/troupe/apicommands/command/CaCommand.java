@@ -49,8 +49,7 @@ public final class CaCommand implements Callable<Integer> {
                 RestResponse map = api.get("/api/v1/namespaces/" + key.namespace() + "/configmaps/" + key.name())
                         .send();
                 if (map.missing()) {
-                    throw new IOException(
-                            "this cluster has no CA for Ingresses: its Ingress proxy is disabled");
+                    throw new IOException("this cluster has no CA for Ingresses: its Ingress proxy is disabled");
                 }
                 String pem = Json.text(
                         map.orThrow("the CA for Ingresses").body().path("data"), IngressCertificates.CA_FIELD);

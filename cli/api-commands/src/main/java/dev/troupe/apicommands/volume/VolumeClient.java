@@ -40,8 +40,7 @@ public final class VolumeClient {
     public static VolumeClient of(RestClient api) throws IOException {
         RestResponse group = api.get(GROUP).send();
         if (group.missing()) {
-            throw new IllegalStateException(
-                    "this server cannot copy or move volumes: it is no Troupe cluster");
+            throw new IllegalStateException("this server cannot copy or move volumes: it is no Troupe cluster");
         }
         group.orThrow("troupe.dev/v1");
         return new VolumeClient(api);
