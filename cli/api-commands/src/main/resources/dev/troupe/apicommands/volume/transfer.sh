@@ -14,7 +14,7 @@ shopt -s inherit_errexit
 export TAR_OPTIONS='--sparse --numeric-owner --acls --xattrs --xattrs-include=*'
 step=$1 work=$2 argument=${3-}
 
-# Nodes of 0.3.0 do not read the claim, but start no pod while this directory exists. It is the import's only if it has a file named WORK.
+# This directory is the only sign of an import in a copy of the volume. It is the import's only if it has a file named WORK.
 guard=.troupe-import
 
 # The lost+found of the file system. One that has files is data like any other.
