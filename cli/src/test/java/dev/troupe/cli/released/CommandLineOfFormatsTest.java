@@ -15,34 +15,30 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every command and option of a release is still accepted. */
+/**
+ * Every command and option of the last release is still accepted. One that is broken on purpose gets an exception here and
+ * an upgrade step in the CHANGELOG, but no alias.
+ */
 class CommandLineOfFormatsTest {
-    private static final Pattern SECTION = Pattern.compile("== troupe (.*?) ?--help\n((?:(?!== ).*\n)*)");
+    private static final Pattern SECTION = Pattern.compile("\\$ troupe (.*?) ?--help\n((?:(?!\\$ troupe ).*\n)*)");
 
     /** An option at the start of its description, or among others in the first lines. */
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z]+) {2,}\\S");
 
-    record Help(int format, String command, String text) {
+    record Help(String command, String text) {
         @Override
         public String toString() {
-            return "troupe " + command + " of format " + format;
+            return "troupe " + command;
         }
     }
 
     static List<Help> helps() throws IOException {
-        List<Help> helps = new ArrayList<>(helpsOf(1));
-        helps.addAll(helpsOf(5));
-        helps.addAll(helpsOf(6));
-        return helps;
-    }
-
-    private static List<Help> helpsOf(int format) throws IOException {
-        try (InputStream in = new StoredData(format).open("command-line.txt")) {
+        try (InputStream in = new StoredData(6).open("command-line.txt")) {
             return SECTION.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .results()
-                    .map(section -> new Help(format, section.group(1), section.group(2)))
+                    .map(section -> new Help(section.group(1), section.group(2)))
                     .toList();
         }
     }
@@ -56,7 +52,9 @@ class CommandLineOfFormatsTest {
         arguments.add("--help");
         Terminal.Outcome now = Terminal.run(arguments);
         assertThat(now.exitCode()).isZero();
-        assertThat(words(OPTION, now.output())).containsAll(words(OPTION, then.text()));
+        TreeSet<String> options = words(OPTION, then.text());
+        options.remove("--ignore-pool"); // it only allowed a rollback to a version that is refused now
+        assertThat(words(OPTION, now.output())).containsAll(options);
         assertThat(words(COMMAND, now.output())).containsAll(words(COMMAND, then.text()));
     }
 

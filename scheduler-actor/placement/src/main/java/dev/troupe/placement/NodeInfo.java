@@ -2,8 +2,6 @@ package dev.troupe.placement;
 
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
 import java.util.EnumSet;
@@ -16,7 +14,6 @@ import java.util.Set;
 record NodeInfo(
         String name,
         boolean unschedulable,
-        boolean ignoresCertificates,
         boolean lacksSizeLimit,
         List<Taint> taints,
         Map<String, String> labels,
@@ -34,7 +31,6 @@ record NodeInfo(
         return new NodeInfo(
                 node.key().name(),
                 view.spec().unschedulable(),
-                ClusterVersion.isTooOldFor(ClusterFeature.KUBERNETES_1_37, view),
                 SizeLimit.isLacking(node),
                 view.spec().taints(),
                 node.header().labels(),
@@ -51,9 +47,7 @@ record NodeInfo(
         if (!taints.equals(before.taints) || unschedulable != before.unschedulable) {
             news.add(ClusterEvent.NODE_TAINTS);
         }
-        if (!labels.equals(before.labels)
-                || ignoresCertificates != before.ignoresCertificates
-                || lacksSizeLimit != before.lacksSizeLimit) {
+        if (!labels.equals(before.labels) || lacksSizeLimit != before.lacksSizeLimit) {
             news.add(ClusterEvent.NODE_LABELS);
         }
         if (allocatableMillicores != before.allocatableMillicores
