@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param byName without nodes that the API does not know
  * @param ociRuntimes by the node's name, the program that runs its containers; without nodes that do not report it
  * @param waiting by the node's name, its parts that wait for ports of other programs
+ * @param retired the names of the Ready nodes that are too old to run beside this version
  * @param clusterVersion the lowest of all nodes; null if no server has answered
  * @param known whether any server has answered
  */
@@ -31,6 +33,7 @@ public record NodeConditions(
         Map<String, String> byName,
         Map<String, String> ociRuntimes,
         Map<String, String> waiting,
+        List<String> retired,
         @Nullable Integer clusterVersion,
         boolean known) {
     public static final String READY = "ready";
@@ -52,7 +55,7 @@ public record NodeConditions(
                 }
             }
         }
-        return new NodeConditions(Map.of(), Map.of(), Map.of(), null, false);
+        return new NodeConditions(Map.of(), Map.of(), Map.of(), List.of(), null, false);
     }
 
     /** Reads a list of nodes. */
@@ -60,10 +63,14 @@ public record NodeConditions(
         Map<String, String> byName = new TreeMap<>();
         Map<String, String> ociRuntimes = new HashMap<>();
         Map<String, String> waiting = new HashMap<>();
+        List<String> retired = new ArrayList<>();
         for (JsonNode node : list.path("items")) {
             String name = node.path("metadata").path("name").asText();
             if (Conditions.isTrue(node, NodeKeys.PORTS_TAKEN)) {
                 waiting.put(name, Json.text(Conditions.find(node, NodeKeys.PORTS_TAKEN), "message"));
+            }
+            if (Conditions.isTrue(node, "Ready") && ClusterVersion.isRetired(NodeView.of(node))) {
+                retired.add(name);
             }
             JsonNode metadata = node.path("metadata");
             byName.put(name, readiness(node));
@@ -74,7 +81,7 @@ public record NodeConditions(
         }
         ClusterVersion lowest = ClusterVersion.lowest(
                 list.path("items").valueStream().map(NodeView::of).map(ClusterVersion::of));
-        return new NodeConditions(byName, ociRuntimes, waiting, lowest.number(), true);
+        return new NodeConditions(byName, ociRuntimes, waiting, retired, lowest.number(), true);
     }
 
     private static String readiness(JsonNode node) {

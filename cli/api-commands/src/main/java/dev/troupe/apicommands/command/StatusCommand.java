@@ -18,6 +18,7 @@ import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.history.JournalMembers;
 import dev.troupe.protocol.history.SpaceReport;
 import dev.troupe.protocol.join.JoinRequest;
+import dev.troupe.protocol.node.OldestRelease;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ public final class StatusCommand implements Callable<Integer> {
      * @param backups null if no node answers
      * @param space likewise
      * @param volumes the pools and copies of volumes that need attention
+     * @param retiredNodes the names of the Ready nodes that are too old to run beside this version
      */
     record Status(
             List<NodeParts> nodes,
@@ -64,7 +66,8 @@ public final class StatusCommand implements Callable<Integer> {
             @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
             @Nullable SpaceReport space,
-            List<String> volumes) {}
+            List<String> volumes,
+            List<String> retiredNodes) {}
 
     /**
      * One node.
@@ -96,7 +99,8 @@ public final class StatusCommand implements Callable<Integer> {
             @Nullable JournalMembers journal,
             @Nullable Map<String, BackupReport> backups,
             @Nullable SpaceReport space,
-            List<String> volumes) {}
+            List<String> volumes,
+            List<String> retiredNodes) {}
 
     /** @param waiting its parts that wait for ports of other programs; null for none */
     record MachineParts(
@@ -133,7 +137,8 @@ public final class StatusCommand implements Callable<Integer> {
         cluster.nodes().parallelStream()
                 .filter(StatusCommand::serves)
                 .forEach(node -> parts.put(node.name(), Readiness.of(credentials, server(node))));
-        List<NodeParts> nodes = nodes(cluster.nodes(), parts, credentials);
+        NodeConditions conditions = NodeConditions.of(credentials, answering(cluster.nodes(), parts));
+        List<NodeParts> nodes = nodes(cluster.nodes(), parts, conditions);
         Api api = new Api(cluster.server().toString(), kubeconfig.toString());
         List<URI> servers = answering(nodes.stream().map(NodeParts::node).toList(), parts);
         JournalMembers journal = JournalStatus.of(credentials, servers).orElse(null);
@@ -145,7 +150,8 @@ public final class StatusCommand implements Callable<Integer> {
                 journal,
                 BackupStatus.of(credentials, servers).orElse(null),
                 SpaceStatus.of(credentials, servers),
-                CopyStatus.of(credentials, servers)));
+                CopyStatus.of(credentials, servers),
+                conditions.retired()));
         return nodes.stream().allMatch(NodeParts::isWell) ? 0 : NOT_RUNNING;
     }
 
@@ -160,8 +166,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     /** A partitioned or suspended node does not know its state; the others report it. */
     private static List<NodeParts> nodes(
-            List<LocalNodeStatus> nodes, Map<String, Readiness> parts, Credentials credentials) {
-        NodeConditions conditions = NodeConditions.of(credentials, answering(nodes, parts));
+            List<LocalNodeStatus> nodes, Map<String, Readiness> parts, NodeConditions conditions) {
         return nodes.stream()
                 .map(node -> {
                     String state = node.pid() == 0 ? "does not run" : conditions.of(node.name());
@@ -214,6 +219,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         SpaceStatus.warnings(status.space()).forEach(System.out::println);
         CopyStatus.lines(status.volumes()).forEach(System.out::println);
+        warnOfRetired(status.retiredNodes());
         for (NodeParts each : status.nodes()) {
             LocalNodeStatus node = each.node();
             System.out.printf(
@@ -226,6 +232,13 @@ public final class StatusCommand implements Callable<Integer> {
                                     + ", since " + node.since()
                                     + (each.ociRuntime() == null ? "" : ", containers by " + each.ociRuntime()));
             print(each.parts());
+        }
+    }
+
+    private static void warnOfRetired(List<String> nodes) {
+        if (!nodes.isEmpty()) {
+            System.out.println("warning   these nodes run " + OldestRelease.OLDER + ": " + String.join(", ", nodes)
+                    + ". " + OldestRelease.WAY);
         }
     }
 
@@ -273,7 +286,8 @@ public final class StatusCommand implements Callable<Integer> {
                 JournalStatus.of(credentials, servers).orElse(null),
                 BackupStatus.of(credentials, servers).orElse(null),
                 SpaceStatus.of(credentials, servers),
-                CopyStatus.of(credentials, servers));
+                CopyStatus.of(credentials, servers),
+                conditions.retired());
         if (format.equals("json")) {
             printJson(status);
         } else {
@@ -297,6 +311,7 @@ public final class StatusCommand implements Callable<Integer> {
         }
         SpaceStatus.warnings(status.space()).forEach(System.out::println);
         CopyStatus.lines(status.volumes()).forEach(System.out::println);
+        warnOfRetired(status.retiredNodes());
         for (MachineParts each : status.nodes()) {
             System.out.printf(
                     "%-9s %s%s%n",

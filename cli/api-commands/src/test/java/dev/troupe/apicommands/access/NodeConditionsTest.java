@@ -3,6 +3,7 @@ package dev.troupe.apicommands.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.api.Json;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,23 @@ final class NodeConditionsTest {
 
     @Test
     void saysOnlyThatTheProcessRunsWhereNobodyCanBeAsked() {
-        assertThat(new NodeConditions(Map.of(), Map.of(), Map.of(), null, false).of("node-1"))
+        assertThat(new NodeConditions(Map.of(), Map.of(), Map.of(), List.of(), null, false).of("node-1"))
                 .isEqualTo("process runs; the API does not answer");
+    }
+
+    @Test
+    void namesTheReadyNodesThatAreTooOld() {
+        String node = """
+                {"metadata": {"name": "%s"}, "status": {"nodeInfo": {"kubeletVersion": "v1.36.0-troupe"},
+                 "declaredFeatures": ["TroupeClusterVersion%d"], "conditions": [{"type": "Ready", "status": "%s"}]}}""";
+        String items = String.join(
+                ",",
+                node.formatted("old", 5, "True"),
+                node.formatted("away", 5, "Unknown"),
+                node.formatted("last", 6, "True"));
+
+        assertThat(NodeConditions.read(Json.read("{\"items\": [" + items + "]}"))
+                        .retired())
+                .containsExactly("old");
     }
 }

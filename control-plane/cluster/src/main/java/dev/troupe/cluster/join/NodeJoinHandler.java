@@ -29,6 +29,7 @@ import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.node.ClusterFeature;
+import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.object.ObjectClient;
@@ -132,7 +133,9 @@ public final class NodeJoinHandler implements NodeJoinService {
                     "the cluster's CA is being replaced; join when `troupe ca rotate` has finished");
         }
         PublicKey key = key(request.certificateRequest());
-        checkFree(request, isSameMachine(request, key));
+        boolean sameMachine = isSameMachine(request, key);
+        checkControlRelease(request, sameMachine);
+        checkFree(request, sameMachine);
         if (!request.control()) {
             checkReserved(request);
         }
@@ -258,6 +261,28 @@ public final class NodeJoinHandler implements NodeJoinService {
             throw ApiException.badRequest("this machine has " + OldestRelease.OLDER
                     + "; install the cluster's version on it. " + OldestRelease.WAY);
         }
+    }
+
+    /**
+     * Without {@link ClusterFeature#AFTER_0_4}, a request does not tell the last release from an older one. The old node would not
+     * be refused later, so such a machine becomes a control node only while the last release is among them.
+     */
+    private void checkControlRelease(JoinRequest request, boolean sameMachine) {
+        if (!request.control() || request.version().has(ClusterFeature.AFTER_0_4)) {
+            return;
+        }
+        boolean rejoins = sameMachine && NodeIdentity.isOfControlNode(Pem.parseCertificate(request.certificate()));
+        if (!rejoins && !hasControlNodeOfLastRelease()) {
+            throw ApiException.badRequest("this machine has Troupe " + OldestRelease.NAME
+                    + " or older, and the control nodes have a newer version; install the cluster's version on it. "
+                    + OldestRelease.WAY);
+        }
+    }
+
+    private boolean hasControlNodeOfLastRelease() {
+        return parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
+                .filter(NodeJoinHandler::isControl)
+                .anyMatch(node -> ClusterVersion.of(node.asNode()).equals(OldestRelease.CLUSTER_VERSION));
     }
 
     /** A control node gets the CA's key, so a token for workers is not enough. */

@@ -7,9 +7,13 @@ import java.io.IOException;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The version of the control nodes. */
 public final class MemberVersions {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberVersions.class);
+
     private MemberVersions() {}
 
     /**
@@ -21,10 +25,25 @@ public final class MemberVersions {
     public static void refuseRetired(Cluster cluster) throws IOException {
         for (Member member : cluster.state().getMembers()) {
             boolean isGone = member.status() == MemberStatus.down() || member.status() == MemberStatus.exiting();
-            if (!isGone && !ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.BASE)) {
-                throw new IOException("the control node at "
-                        + member.address().host().get() + " runs " + OldestRelease.OLDER + ". " + OldestRelease.WAY);
+            if (!isGone && isRetired(member)) {
+                throw new IOException(refusal(member));
             }
         }
+    }
+
+    /** Logs the way if a member that is too old has come up. A running node goes on, because it would take the API with it. */
+    public static void warnIfRetired(Member member) {
+        if (isRetired(member)) {
+            LOG.warn("{}", refusal(member));
+        }
+    }
+
+    private static boolean isRetired(Member member) {
+        return !ClusterVersion.declaredBy(member.getRoles()).has(ClusterFeature.BASE);
+    }
+
+    private static String refusal(Member member) {
+        return "the control node at " + member.address().host().get() + " runs " + OldestRelease.OLDER + ". "
+                + OldestRelease.WAY;
     }
 }

@@ -6,6 +6,7 @@ import dev.troupe.cluster.lease.Electorate;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.lease.NodeLeaseVoter;
 import dev.troupe.cluster.lease.WorkerHeartbeats;
+import dev.troupe.cluster.membership.MemberVersions;
 import dev.troupe.cluster.nodelifecycle.plan.NodeReachability;
 import dev.troupe.cluster.nodelifecycle.plan.NodeSummary;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -105,6 +106,7 @@ final class ClusterNodeMonitor implements NodeMonitor {
             departures.removed(removed.member(), removed.previousStatus(), clock.instant());
         } else if (event instanceof ClusterEvent.MemberUp up) {
             departures.present(up.member());
+            MemberVersions.warnIfRetired(up.member());
         }
     }
 
