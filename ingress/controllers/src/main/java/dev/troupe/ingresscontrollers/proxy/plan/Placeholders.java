@@ -22,6 +22,12 @@ import java.util.stream.Collectors;
  * original. It refuses the requests that would otherwise reach another route.
  */
 record Placeholders(SourceReader reader) {
+    /**
+     * A proxy outlives its node's upgrade, and reads the routes until it is replaced. An old one ignores the annotation, and would
+     * skip a path without a backend. No Service has this name.
+     */
+    private static final String NO_BACKEND = "{\"service\": {\"name\": \"-\"}}";
+
     enum Form {
         /** It takes the paths or matches of the original. */
         PATHS,
@@ -54,7 +60,7 @@ record Placeholders(SourceReader reader) {
                 .put(IngressRoutes.OVER_BUDGET, routes.closesHosts() == null ? "paths" : "hosts");
         ObjectNode spec = ingress.putObject("spec").put("ingressClassName", className);
         if (original.has("defaultBackend")) {
-            spec.putObject("defaultBackend");
+            spec.set("defaultBackend", Json.read(NO_BACKEND));
         }
         Map<String, ArrayNode> paths = new TreeMap<>();
         for (String host : new TreeSet<>(hosts)) {
@@ -85,7 +91,7 @@ record Placeholders(SourceReader reader) {
     }
 
     private static void addPath(ArrayNode paths, String text, String type) {
-        paths.addObject().put("path", text).put("pathType", type);
+        paths.addObject().put("path", text).put("pathType", type).set("backend", Json.read(NO_BACKEND));
     }
 
     /** A rule without backends answers 500, and one without matches takes every path. */

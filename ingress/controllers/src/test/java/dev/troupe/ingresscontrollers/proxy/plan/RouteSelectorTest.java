@@ -160,4 +160,19 @@ class RouteSelectorTest {
                 .hasToString("[{\"matches\":[{\"path\":{\"value\":\"/a\"}}]}]");
         assertThat(copy(selection, other).at("/spec/rules/0/backendRefs")).hasSize(1);
     }
+
+    @Test
+    void eachPathOfAPlaceholderNamesABackend() {
+        ResourceKey large = put(Resources.INGRESSES, "shop/site", """
+                'metadata': {'annotations': {'note': '%s'}},
+                'spec': {'ingressClassName': 'troupe', 'defaultBackend': {'service': {'name': 'web'}}, 'rules': [{'host': 'shop.site.example',
+                 'http': {'paths': [{'path': '/a', 'pathType': 'Prefix', 'backend': {'service': {'name': 'web'}}}]}}]}""".formatted(LARGE));
+        put(Resources.INGRESSES, "other/site", """
+                'spec': {'ingressClassName': 'troupe', 'defaultBackend': {'service': {'name': 'web'}}, 'rules': [{'host': 'shop.site.example',
+                 'http': {'paths': [{'path': '/', 'pathType': 'Prefix', 'backend': {'service': {'name': 'web'}}}]}}]}""");
+        JsonNode spec = copy(select(), large).path("spec");
+        assertThat(spec.at("/rules/0/http/paths/0/backend/service/name").asText())
+                .isEqualTo("-");
+        assertThat(spec.at("/defaultBackend/service/name").asText()).isEqualTo("-");
+    }
 }
