@@ -31,7 +31,7 @@ final class Wire {
     private Wire() {}
 
     /**
-     * Version 4 sends and reads only the first three fields.
+     * The receiver's request for an offer. The first three fields are binary, and the others follow as JSON.
      *
      * @param attempt stays the same while the receiver waits for this offer
      * @param base the version that the receiver has
@@ -68,17 +68,15 @@ final class Wire {
             long attempt = rest.getLong();
             long base = rest.getLong();
             boolean isLast = rest.get() == 1;
-            JsonNode more = rest.hasRemaining()
-                    ? Json.read(StandardCharsets.UTF_8.decode(rest).toString())
-                    : Json.object();
+            JsonNode more = Json.read(StandardCharsets.UTF_8.decode(rest).toString());
             Map<String, Long> others = new TreeMap<>();
             more.path("others").forEachEntry((name, value) -> others.put(name, value.asLong()));
             return new Question(
                     attempt,
                     base,
                     isLast,
-                    more.path("version").asLong(NO_BASE),
-                    more.path("room").asLong(Long.MAX_VALUE),
+                    more.path("version").asLong(),
+                    more.path("room").asLong(),
                     Json.text(more, "standby"),
                     others);
         }
@@ -90,7 +88,7 @@ final class Wire {
      * @param isDelta whether the blocks are those that differ from the base. Otherwise they are all that have data
      */
     record Offer(long version, long length, boolean isDelta, BitSet blocks, int pauseMillis) {
-        /** The blocks are ranges. The pause is an empty range, which version 4 ignores. */
+        /** The blocks are ranges. An empty range comes first, whose start and end are the pause. */
         byte[] bytes() {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             out.writeBytes(ByteBuffer.allocate(1 + 2 * Long.BYTES + 2 * Integer.BYTES)
