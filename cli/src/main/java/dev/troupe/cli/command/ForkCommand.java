@@ -69,9 +69,7 @@ public final class ForkCommand implements Callable<Integer> {
         Credentials original = cluster.credentials();
         ForkSource source = ForkSource.read(original, nodes);
         if (!source.leftOut().isEmpty()) {
-            System.err.println(
-                    "the copy does not run " + String.join(", ", source.leftOut())
-                            + ". If these Nodes have an older Troupe, delete them in the copy to use its newest kinds and fields");
+            System.err.println("the copy does not run " + String.join(", ", source.leftOut()));
         }
         Fork fork = new Fork(source, download(original, directory.root()), moment);
         if (isRoot) {

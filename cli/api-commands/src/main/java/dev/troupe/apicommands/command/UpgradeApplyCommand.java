@@ -112,7 +112,8 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                     pause -> LockSupport.parkNanos(pause.toNanos()));
             Credentials credentials = selected.credentialsOfMachines();
             if (!rollback) {
-                ChangedIngresses.lines(credentials).forEach(TerminalStream.messages(System.out));
+                // The upgrade refuses retired nodes.
+                ChangedIngresses.lines(credentials, false).forEach(TerminalStream.messages(System.out));
             }
             try (RemoteNodes cluster = new RemoteNodes(credentials)) {
                 new RollingUpgrade(cluster, files, request, progress).run(nodes);

@@ -4,6 +4,7 @@ import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.apicommands.access.Credentials;
 import dev.troupe.apicommands.access.NodeDirectories;
 import dev.troupe.apicommands.upgrade.ChangedIngresses;
+import dev.troupe.apicommands.upgrade.UpgradeFacts;
 import dev.troupe.apicommands.upgrade.UpgradePreview;
 import dev.troupe.apicommands.upgrade.UpgradeTarget;
 import dev.troupe.host.terminal.TerminalStream;
@@ -64,8 +65,10 @@ public final class UpgradeCommand implements Callable<Integer> {
         @Override
         public Integer call() throws IOException, SQLException {
             UpgradeTarget cluster = target.find();
-            UpgradePreview.lines(cluster.facts()).forEach(TerminalStream.messages(System.out));
-            ChangedIngresses.lines(cluster.credentials()).forEach(TerminalStream.messages(System.out));
+            UpgradeFacts facts = cluster.facts();
+            UpgradePreview.lines(facts).forEach(TerminalStream.messages(System.out));
+            ChangedIngresses.lines(cluster.credentials(), !facts.retiredNodes().isEmpty())
+                    .forEach(TerminalStream.messages(System.out));
             return 0;
         }
     }

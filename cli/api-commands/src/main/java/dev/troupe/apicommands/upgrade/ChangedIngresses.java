@@ -21,18 +21,24 @@ public final class ChangedIngresses {
 
     private ChangedIngresses() {}
 
-    /** A paragraph for the operator; empty if there are none. */
-    public static List<String> lines(Credentials credentials) {
+    /**
+     * Paragraphs for the operator; empty if there are none.
+     *
+     * @param hasRetiredNodes whether nodes are older than the last release, which already treats most Ingresses as this version does
+     */
+    public static List<String> lines(Credentials credentials, boolean hasRetiredNodes) {
         try (RestClient api =
                 credentials.client().timeout(UpgradeReader.TIMEOUT).build()) {
             return lines(
-                    UpgradeReader.list(api, GROUP + "ingressclasses"), UpgradeReader.list(api, GROUP + "ingresses"));
+                    hasRetiredNodes,
+                    UpgradeReader.list(api, GROUP + "ingressclasses"),
+                    UpgradeReader.list(api, GROUP + "ingresses"));
         } catch (IOException e) {
             return List.of("", "Cannot tell whether this version changes Ingresses: " + Failures.text(e));
         }
     }
 
-    static List<String> lines(JsonNode classes, JsonNode ingresses) {
+    static List<String> lines(boolean hasRetiredNodes, JsonNode classes, JsonNode ingresses) {
         Map<String, JsonNode> ours = classes.path("items")
                 .valueStream()
                 .filter(IngressClasses::isOurs)
@@ -58,19 +64,24 @@ public final class ChangedIngresses {
                 }
             }
         }
+        // Only nodes without ClusterFeature.AFTER_0_4 serve these without the Service's consent.
         List<String> lines = paragraph(
+                "Ingresses that are closed unless the Service of their auth-url, in another namespace, allows them:",
+                asking,
+                "  List their namespaces in that Service's annotation " + IngressClasses.AUTH_NAMESPACES + '.');
+        if (!hasRetiredNodes) {
+            return lines;
+        }
+        lines.addAll(paragraph(
                 "Ingresses that are closed on each node that runs this version:",
                 closed,
                 "  A node with an older version may serve them to everybody. To keep one reachable, protect it in"
-                        + " another way and remove these annotations.");
-        lines.addAll(paragraph(
-                "Ingresses that are closed unless the Service of their auth-url, in another namespace, allows them:",
-                asking,
-                "  List their namespaces in that Service's annotation " + IngressClasses.AUTH_NAMESPACES + '.'));
+                        + " another way and remove these annotations."));
         lines.addAll(paragraph(
                 "Ingresses whose annotations of ingress-nginx take effect on each node that runs this version:",
                 obeyed,
-                "  A node with an older version ignores them. To keep an Ingress as it is, remove these annotations."));
+                "  A node with an older version may ignore them. Only if yours does, remove these annotations to keep"
+                        + " an Ingress as it is."));
         lines.addAll(paragraph(
                 "Ingresses that get a certificate from Troupe if they have none and cert-manager is not installed:",
                 certified,

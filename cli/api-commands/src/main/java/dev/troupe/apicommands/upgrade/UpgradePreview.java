@@ -162,6 +162,9 @@ public final class UpgradePreview {
         }
         lines.add("  Containers keep running. Until its node runs again, a pod has no logs and exec.");
         lines.add("  Its DNS queries are answered meanwhile.");
+        if (!facts.retiredNodes().isEmpty()) {
+            lines.add("  A node with " + OldestRelease.OLDER + " may serve no Ingresses meanwhile.");
+        }
         namePods(
                 "Exclusive pods stop and start again if a restart takes longer than troupe.lease.restart-grace",
                 facts.exclusivePods());

@@ -174,6 +174,14 @@ class UpgradePreviewTest {
     }
 
     @Test
+    void theIngressesOfRetiredMachinesMayBeDown() {
+        List<Node> nodes = List.of(new Node("k01", true, "0.1.0", false));
+        UpgradeFacts facts = new UpgradeFacts("0.2.0", false, nodes, Optional.of(CURRENT), List.of(), List.of("k01"));
+        assertThat(UpgradePreview.lines(facts))
+                .contains("  A node with a Troupe older than 0.4.0 may serve no Ingresses meanwhile.");
+    }
+
+    @Test
     void aRetiredNodeThatIsAwayDoesNotStopTheOthers() {
         assertThat(planBesideAnOldNode("Unknown"))
                 .contains("one node after the other")
@@ -198,19 +206,25 @@ class UpgradePreviewTest {
         String ingress = """
             {"items":[{"metadata":{"namespace":"shop","name":"admin","annotations":{"nginx.org/%s":"x"}},
                        "spec":{"ingressClassName":"%s","defaultBackend":{}}}]}""";
-        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("basic-auth-secret", "troupe"))))
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("basic-auth-secret", "troupe"))))
                 .contains(
                         "  shop/admin: its paths answer 403, because Troupe does not obey nginx.org/basic-auth-secret");
-        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("basic-auth-secret", "nginx"))))
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("basic-auth-secret", "nginx"))))
                 .isEmpty();
-        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("hsts", "troupe"))))
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("hsts", "troupe"))))
                 .isEmpty();
         String certified = ingress.formatted("issuer", "troupe").replace("nginx.org", "cert-manager.io");
-        assertThat(ChangedIngresses.lines(classes, Json.read(certified))).contains("  shop/admin");
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(certified))).contains("  shop/admin");
         String obeyed =
                 ingress.formatted("upstream-vhost", "troupe").replace("nginx.org", "nginx.ingress.kubernetes.io");
-        assertThat(ChangedIngresses.lines(classes, Json.read(obeyed))).contains("  shop/admin: upstream-vhost");
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(obeyed))).contains("  shop/admin: upstream-vhost");
         String asking = obeyed.replace("upstream-vhost\":\"x", "auth-url\":\"http://login.sso.svc/");
-        assertThat(ChangedIngresses.lines(classes, Json.read(asking))).contains("  shop/admin: sso/login");
+        assertThat(ChangedIngresses.lines(true, classes, Json.read(asking))).contains("  shop/admin: sso/login");
+
+        assertThat(ChangedIngresses.lines(false, classes, Json.read(asking))).contains("  shop/admin: sso/login");
+        for (String unchanged : List.of(ingress.formatted("basic-auth-secret", "troupe"), certified, obeyed)) {
+            assertThat(ChangedIngresses.lines(false, classes, Json.read(unchanged)))
+                    .isEmpty();
+        }
     }
 }
