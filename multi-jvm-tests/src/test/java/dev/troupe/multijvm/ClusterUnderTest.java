@@ -78,6 +78,12 @@ public final class ClusterUnderTest implements AutoCloseable {
         return new ClusterUnderTest(directory, new LocalCluster.Spec(nodes, jdbcUrl, "containerd", true));
     }
 
+    /** A cluster that is not started yet, whose last nodes are workers. */
+    public static ClusterUnderTest withWorkers(Path directory, int nodes, int controlNodes) {
+        return new ClusterUnderTest(
+                directory, new LocalCluster.Spec(nodes, controlNodes, "embedded", "containerd", true));
+    }
+
     /** A folder for a cluster, which every user may enter. */
     public static Path newDirectory() throws IOException {
         return Files.createTempDirectory(
