@@ -4,128 +4,23 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.awaitility.Awaitility.await;
 
-import dev.troupe.host.file.DiskBudget;
-import dev.troupe.host.file.ReclaimOrder.Expendable;
-import dev.troupe.host.file.ReclaimOrder.Need;
-import dev.troupe.host.file.ReclaimOrder.Outcome;
-import dev.troupe.host.file.Reclaimer;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Phase;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
-import dev.troupe.storage.adapter.CopyPrograms;
-import dev.troupe.storage.adapter.LinuxStorage;
-import dev.troupe.storage.adapter.LoopImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The loop devices of a node whose disk has a chosen file system and sector size. */
-@SuppressWarnings("NullAway.Init") // start makes the nodes
-class ITDirectIo {
+/** Which sectors the loop devices of a node get, and whether they have direct I/O. */
+class ITDirectIo extends NodeOnOwnDisk {
     // The fields of /sys/block/DEVICE/stat.
     private static final int MERGED_WRITES = 5;
     private static final int FLUSHES = 15;
-
-    private final LoopImages images = new LoopImages();
-
-    @TempDir
-    Path folder;
-
-    private CopyingNodes nodes;
-    private VolumeForm form;
-
-    private record Device(int sectorBytes, boolean isDirect) {}
-
-    @AfterEach
-    void release() throws IOException {
-        LinuxStorage.release(folder);
-    }
-
-    private Path disk(String name, String type, int sectorBytes) throws IOException {
-        Path file = folder.resolve(name + ".disk");
-        images.resize(file, 1L << 30);
-        String device = Subprocess.output(
-                        "losetup", "--find", "--show", "--sector-size", Integer.toString(sectorBytes), file.toString())
-                .strip();
-        Path mount = Files.createDirectory(folder.resolve(name));
-        images.mountDevice(Path.of(device), mount, type);
-        return mount;
-    }
-
-    private Path start(String type, int sectorBytes, VolumeForm volumeForm, boolean isPooled) throws IOException {
-        disk("n1", type, sectorBytes);
-        form = volumeForm;
-        nodes = new CopyingNodes(folder, form, isPooled);
-        return nodes.mount("n1", "a");
-    }
-
-    private Path volumeFile() throws IOException {
-        return nodes.on("n1").volumes().contents().require("pv", form);
-    }
-
-    private Path poolFile() {
-        return new LocalVolumeFiles(folder.resolve("n1")).btrfsPoolFile();
-    }
-
-    private Device deviceOf(Path file) throws IOException {
-        Path device =
-                Path.of("/sys/block").resolve(images.device(file).orElseThrow().getFileName());
-        return new Device(number(device.resolve("queue/logical_block_size")), number(device.resolve("loop/dio")) == 1);
-    }
-
-    private int maxRequestKib(Path file) throws IOException {
-        Path device = images.device(file).orElseThrow().getFileName();
-        return number(Path.of("/sys/block").resolve(device).resolve("queue/max_sectors_kb"));
-    }
-
-    private static int number(Path file) throws IOException {
-        return Integer.parseInt(Files.readString(file).strip());
-    }
-
-    private List<String> warnings() {
-        nodes.on("n1").volumes().reconcileVolumes();
-        return nodes.events.messages("VolumeWithoutDirectIO");
-    }
-
-    private void stopPod() throws IOException {
-        nodes.unmount("n1", "a");
-        Path file = volumeFile();
-        await().until(() -> images.device(file).isEmpty());
-    }
-
-    private void stopMachine() throws IOException {
-        stopPod();
-        LinuxStorage.release(folder.resolve("n1"));
-        if (Files.exists(poolFile())) {
-            images.awaitRelease(poolFile());
-        }
-    }
-
-    /** Copies all files of the stopped node to a new disk, which takes the place of the old one. */
-    private void replaceDisk(int sectorBytes) throws IOException {
-        String state = folder.resolve("n1").toString();
-        String other = disk("other", "ext4", sectorBytes).toString();
-        Subprocess.output("cp", "--archive", "--sparse=always", state + "/.", other);
-        Subprocess.output("umount", state);
-        Subprocess.output("mount", "--bind", other, state);
-        nodes.restart("n1", 0);
-    }
 
     @ParameterizedTest
     @CsvSource({
@@ -210,56 +105,6 @@ class ITDirectIo {
     }
 
     @Test
-    void aVolumeIsReservedOnlyWithAMarginAndDiscardsUnlessItIsReserved() throws IOException {
-        start("ext4", 512, VolumeForm.FILE_SYSTEM, false);
-        stopMachine();
-        replaceDisk(4096);
-        nodes.restartLacking("n1", -100L << 20); // the volume of 64 MiB would fit
-
-        Path volume = nodes.mount("n1", "a");
-        assertThat(images.usedBytes(volumeFile())).isLessThan(Files.size(volumeFile()));
-        assertThat(mountOptions()).contains("discard");
-        assertThat(warnings()).hasSize(1);
-
-        nodes.restart("n1", 0);
-        assertThat(warnings()).as("no further warning").hasSize(1);
-        assertThat(images.usedBytes(volumeFile())).isGreaterThanOrEqualTo(Files.size(volumeFile()));
-        assertThat(mountOptions()).contains("nodiscard", "rw");
-        assertThat(Files.writeString(volume.resolve("rows"), "kept")).hasContent("kept");
-    }
-
-    private List<String> mountOptions() throws IOException {
-        Path device = images.device(volumeFile()).orElseThrow().getFileName();
-        return Files.readAllLines(Path.of("/proc/fs/ext4").resolve(device).resolve("options"));
-    }
-
-    @Test
-    void irreplaceableDataGoesIfThatLiftsAFullDiskOffItsFloor() throws IOException {
-        DiskBudget budget = DiskBudget.ofPercent(disk("n1", "ext4", 512), 17);
-        AtomicLong keptBytes = new AtomicLong(1L << 20);
-        List<Long> demands = new ArrayList<>();
-        budget.setReclaimer(Expendable.KEPT_LOGS, new Reclaimer() {
-            @Override
-            public Outcome reclaim(Lack lack) throws IOException {
-                demands.add(lack.bytesOn(folder.resolve("n1")));
-                return Outcome.DONE;
-            }
-
-            @Override
-            public long expendableBytes(Path disk) {
-                return keptBytes.get();
-            }
-        });
-        fillDisk(0);
-        budget.deleteIrreplaceable(Need.RESERVE);
-        assertThat(demands).isEmpty();
-
-        keptBytes.set(50L << 20);
-        budget.deleteIrreplaceable(Need.RESERVE);
-        assertThat(demands).containsExactly(DiskBudget.diskBytes(folder.resolve("n1")) / 100 * 3);
-    }
-
-    @Test
     void aPoolKeepsItsSectorsUntilItGetsTheLabel() throws IOException {
         Files.writeString(start("ext4", 512, VolumeForm.FILE_SYSTEM, true).resolve("rows"), "kept");
         stopMachine();
@@ -277,80 +122,6 @@ class ITDirectIo {
         assertThat(deviceOf(poolFile())).isEqualTo(new Device(4096, true));
         assertThat(maxRequestKib(poolFile())).isGreaterThan(4);
         assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, true));
-    }
-
-    @Test
-    void aBlockVolumeWithoutDirectIoTakesAllItsWritesOnAFullDisk() throws IOException {
-        Path device = start("ext4", 4096, VolumeForm.BLOCK, false);
-        assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, false));
-        fillDisk(0);
-
-        byte[] content = new byte[Math.toIntExact(Files.size(volumeFile()))];
-        new Random(1).nextBytes(content);
-        Files.write(device, content, WRITE, DSYNC);
-        assertThat(Arrays.mismatch(Files.readAllBytes(volumeFile()), content)).isEqualTo(-1);
-        assertThat(warnings()).isEmpty();
-    }
-
-    /** Leaves so many bytes of the node's disk free. */
-    private void fillDisk(long freeBytes) throws IOException {
-        Path disk = folder.resolve("n1");
-        // Root can also use the reserved blocks of ext4.
-        boolean isExt4 = Files.getFileStore(disk).type().equals("ext4");
-        long available = isExt4 ? disk.toFile().getFreeSpace() : disk.toFile().getUsableSpace();
-        // It ends with an error if it takes the last block.
-        Subprocess.run(
-                "fallocate",
-                "--length",
-                Long.toString(available - freeBytes),
-                disk.resolve("filler").toString());
-        assertThat(disk.toFile().getUsableSpace()).isLessThan(freeBytes + (8 << 20));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aFullDiskLosesNoConfirmedFileOfAVolumeWithoutDirectIo(boolean isPooled) throws IOException {
-        start(isPooled ? "ext4" : "btrfs", 512, VolumeForm.FILE_SYSTEM, isPooled);
-        stopMachine();
-        if (isPooled) {
-            replaceDisk(4096);
-        }
-        Path volume = nodes.mount("n1", "a");
-        Path buffered = isPooled ? poolFile() : volumeFile();
-        assertThat(deviceOf(buffered).isDirect()).isFalse();
-        assertThat(maxRequestKib(buffered)).isEqualTo(4);
-        fillDisk(20L << 20);
-
-        List<byte[]> confirmed = new ArrayList<>();
-        Random random = new Random(1);
-        assertThatIOException().isThrownBy(() -> {
-            while (true) {
-                byte[] content = new byte[300_000];
-                random.nextBytes(content);
-                Files.write(volume.resolve("file-" + confirmed.size()), content, CREATE, WRITE, DSYNC);
-                confirmed.add(content);
-            }
-        });
-        assertThat(confirmed.size()).isBetween(1, 150); // the disk was full before the volume
-        Files.delete(folder.resolve("n1/filler"));
-        CopyPrograms.flush(folder.resolve("n1"));
-        stopMachine();
-
-        Path again = nodes.mount("n1", "a");
-        for (int i = 0; i < confirmed.size(); i++) {
-            assertThat(again.resolve("file-" + i)).hasBinaryContent(confirmed.get(i));
-        }
-    }
-
-    @Test
-    void aBlockVolumeWhoseSpaceCannotBeReservedKeepsSmallSectorsAndItsClaimIsWarnedAgain() throws IOException {
-        start("btrfs", 512, VolumeForm.BLOCK, false);
-
-        assertThat(deviceOf(volumeFile())).isEqualTo(new Device(512, false));
-        assertThat(warnings()).singleElement().asString().contains("can lose confirmed writes", "volume-images/pv");
-        assertThat(warnings()).hasSize(1);
-        nodes.clock.advance(Duration.ofMinutes(30));
-        assertThat(warnings()).hasSize(2);
     }
 
     @Test
