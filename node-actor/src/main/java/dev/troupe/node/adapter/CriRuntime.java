@@ -78,6 +78,7 @@ public final class CriRuntime implements ContainerRuntime {
 
     private final SandboxHostPorts hostPorts;
     private final SandboxStartBarrier guard;
+    private final SandboxSources sources;
     private final SandboxNetwork network;
     private final UnixSocketChannel channel;
     private final RuntimeServiceGrpc.RuntimeServiceFutureStub runtime;
@@ -100,6 +101,7 @@ public final class CriRuntime implements ContainerRuntime {
         this.dialect = dialect;
         this.hostPorts = new SandboxHostPorts(this, hostPorts);
         this.guard = new SandboxStartBarrier(this, guard);
+        this.sources = new SandboxSources(this, plugins.newSourceFilter());
         this.network = new SandboxNetwork(plugins, this::details);
         channel = new UnixSocketChannel(socket, new CriMetrics());
         runtime = RuntimeServiceGrpc.newFutureStub(channel.grpc());
@@ -107,10 +109,10 @@ public final class CriRuntime implements ContainerRuntime {
         pipes = new ContainerdStreams(channel, dialect, this::details);
     }
 
-    /** Sets the node's host ports to those of the running sandboxes; once, when the node starts. */
+    /** Restores the host ports and the packet rules of the running sandboxes; once, when the node starts. */
     public CompletionStage<Void> restoreHostPorts() {
         guard.restore();
-        return hostPorts.restore();
+        return hostPorts.restore().thenCompose(_ -> sources.restore());
     }
 
     @Override
@@ -144,6 +146,7 @@ public final class CriRuntime implements ContainerRuntime {
         return network.await(config)
                 .thenCompose(_ ->
                         ask(runtime(SANDBOX_TIMEOUT).runPodSandbox(request), RunPodSandboxResponse::getPodSandboxId))
+                .thenApply(id -> sources.bind(id, config))
                 .thenCompose(id ->
                         network.opensHostPorts() ? CompletableFuture.completedFuture(id) : hostPorts.open(id, config))
                 .thenCompose(id -> guard.admit(id, config));
@@ -155,6 +158,7 @@ public final class CriRuntime implements ContainerRuntime {
                         .stopPodSandbox(StopPodSandboxRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .build()))
+                .thenRun(() -> sources.release(sandboxId))
                 .thenCompose(_ -> hostPorts.close(sandboxId));
     }
 
@@ -164,6 +168,7 @@ public final class CriRuntime implements ContainerRuntime {
                         .removePodSandbox(RemovePodSandboxRequest.newBuilder()
                                 .setPodSandboxId(sandboxId)
                                 .build()))
+                .thenRun(() -> sources.release(sandboxId))
                 .thenCompose(_ -> hostPorts.close(sandboxId));
     }
 
@@ -189,14 +194,13 @@ public final class CriRuntime implements ContainerRuntime {
 
     @Override
     public CompletionStage<String> createContainer(String sandboxId, ContainerConfig config, SandboxConfig sandbox) {
-        return ask(
-                runtime(TIMEOUT)
-                        .createContainer(CreateContainerRequest.newBuilder()
-                                .setPodSandboxId(sandboxId)
-                                .setConfig(ToCri.container(SeLinuxHost.THIS.relabellingWherePossible(config)))
-                                .setSandboxConfig(ToCri.sandbox(sandbox))
-                                .build()),
-                CreateContainerResponse::getContainerId);
+        CreateContainerRequest request = CreateContainerRequest.newBuilder()
+                .setPodSandboxId(sandboxId)
+                .setConfig(ToCri.container(SeLinuxHost.THIS.relabellingWherePossible(config)))
+                .setSandboxConfig(ToCri.sandbox(sandbox))
+                .build();
+        return ask(runtime(TIMEOUT).createContainer(request), CreateContainerResponse::getContainerId)
+                .thenCompose(id -> sources.whenBound(sandboxId, id));
     }
 
     @Override

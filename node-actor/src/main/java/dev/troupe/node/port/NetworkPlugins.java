@@ -1,5 +1,6 @@
 package dev.troupe.node.port;
 
+import dev.troupe.protocol.network.SourceFilter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +12,11 @@ public interface NetworkPlugins {
 
     /** Whether they open the host ports of pods. Otherwise the node does, and they are not told of any. */
     boolean openHostPorts();
+
+    /** Creates the filter that binds their pods to their addresses. A node needs one. */
+    default SourceFilter newSourceFilter() {
+        return SourceFilter.NONE;
+    }
 
     /**
      * Makes them ready for a pod that does not use the node's network; fails with the cause if they cannot serve it.

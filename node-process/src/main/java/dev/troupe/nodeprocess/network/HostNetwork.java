@@ -9,6 +9,7 @@ import dev.troupe.cluster.join.JoiningSettings;
 import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.nodeprocess.settings.FollowedNetwork;
 import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.service.adapter.BridgeSourceFilter;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.LinkAnnouncer;
 import dev.troupe.service.adapter.NftCommand;
@@ -57,6 +58,7 @@ public final class HostNetwork {
             OtherFirewalls.close(ServiceProxyWiring.firewallExceptions(config, pods, dnsAddress));
         }
         new NftCommand().apply(PolicyTable.remove());
+        BridgeSourceFilter.removeTable();
         for (IpFamily family : IpFamily.values()) {
             new NftCommand().apply(NftablesScript.remove(family) + DnsFailoverScript.remove(family));
         }

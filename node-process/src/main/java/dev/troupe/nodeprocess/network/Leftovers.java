@@ -9,6 +9,7 @@ import dev.troupe.controllermanager.ServiceNetworkConfig;
 import dev.troupe.dns.StandInProcess;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.service.adapter.BridgeSourceFilter;
 import dev.troupe.service.adapter.LabelledAddresses;
 import dev.troupe.service.adapter.NftCommand;
 import dev.troupe.service.plan.DnsFailoverScript;
@@ -44,6 +45,9 @@ final class Leftovers {
         tables.append(switches.enabled(NetworkPart.LOAD_BALANCER) ? "" : HandoverScript.remove());
         if (!tables.isEmpty()) {
             new NftCommand().apply(tables.toString());
+        }
+        if (!PluginWiring.filtersSources(switches)) {
+            BridgeSourceFilter.removeTable();
         }
         if (!overlay) {
             Files.deleteIfExists(cniConfig.resolve(LinuxPodNetwork.CONFLIST));

@@ -9,10 +9,14 @@ import dev.troupe.controllermanager.NetworkSwitches;
 import dev.troupe.node.adapter.ContainerdSettings;
 import dev.troupe.node.adapter.HostPrograms;
 import dev.troupe.node.port.NetworkPlugins;
+import dev.troupe.nodeprocess.settings.NodeConfig;
+import dev.troupe.protocol.network.SourceFilter;
+import dev.troupe.service.adapter.BridgeSourceFilter;
 import dev.troupe.vxlan.adapter.NetworkFile;
 import dev.troupe.vxlan.adapter.PluginLinks;
 import dev.troupe.vxlan.adapter.TrafficShaping;
 import dev.troupe.vxlan.plan.PluginChain;
+import dev.troupe.vxlan.plan.PodNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The CNI plugins of this node: the user's instead of Troupe's network, or those that are chained to it. */
 public final class PluginWiring implements NetworkPlugins {
+    private final Config config;
     private final NetworkSwitches switches;
     private final PluginChain chain;
     private final Path cniConfig;
@@ -32,10 +37,16 @@ public final class PluginWiring implements NetworkPlugins {
     private final TrafficShaping shaping = new TrafficShaping();
 
     private PluginWiring(Config config, Path cniConfig, Optional<PluginLinks> links) {
+        this.config = config;
         this.switches = NetworkSwitches.from(config);
         this.chain = chain(config);
         this.cniConfig = cniConfig;
         this.links = links;
+    }
+
+    /** Another network has its own devices, and without policies no address grants anything. */
+    static boolean filtersSources(NetworkSwitches switches) {
+        return switches.enabled(NetworkPart.POD_NETWORK) && switches.enabled(NetworkPart.NETWORK_POLICY);
     }
 
     /** For a runtime of the user's, which finds the programs itself. */
@@ -90,6 +101,13 @@ public final class PluginWiring implements NetworkPlugins {
     @Override
     public boolean openHostPorts() {
         return !switches.enabled(NetworkPart.HOST_PORTS);
+    }
+
+    @Override
+    public SourceFilter newSourceFilter() {
+        return filtersSources(switches)
+                ? new BridgeSourceFilter(NodeConfig.from(config).networkName(), PodNetwork.BRIDGE)
+                : SourceFilter.NONE;
     }
 
     @Override

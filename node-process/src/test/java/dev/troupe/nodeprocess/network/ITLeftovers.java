@@ -37,6 +37,7 @@ final class ITLeftovers {
             for table in troupe troupe_dns troupe_policies other; do
               nft "add table ip $table; add table ip6 $table"
             done
+            nft add table bridge troupe_sources
             """;
 
     /** What the host has, and how it shows. */
@@ -49,6 +50,7 @@ final class ITLeftovers {
             "route", "10.96.0.0/12",
             "rules", " troupe\n",
             "failover", " troupe_dns\n",
+            "sources", " troupe_sources\n",
             "policies", " troupe_policies\n");
 
     private final String namespace = "leftovers-" + ProcessHandle.current().pid();
@@ -89,9 +91,9 @@ final class ITLeftovers {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''                                    | ''
-        pod-network                           | conflist failover overlay
+        pod-network                           | conflist failover overlay sources
         dns                                   | dns-address failover
-        network-policy                        | policies
+        network-policy                        | policies sources
         load-balancer                         | balancer-v4 balancer-v6
         service-proxy, host-ports             | route
         service-proxy, host-ports, masquerade | route rules

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
  * has no authentication: anyone who reaches the UDP port could send packets to pods, bypassing all firewalls, in the
  * name of any pod. The rule covers Troupe's virtual network only, because others may share the port.
  *
+ * <p>Masquerading gives a pod's datagram the address of its node, which is a member. So a node does not forward such
+ * datagrams of its pods out of the pod network.
+ *
  * <p>The MTU of pods follows the device between nodes, and the way out may be narrower, as through a VPN. So a further
  * rule limits the TCP segments that pods ask for to what their route takes.
  */
@@ -30,7 +33,7 @@ public final class OverlayGuard {
         IpFamily family = vtep.underlayFamily();
         // The VNI follows 8 bytes of UDP's header and 4 of VXLAN's.
         return remove(word(family))
-                + segments(vtep)
+                + forwarding(vtep)
                 + """
                 table %5$s %1$s {
                   set nodes {
@@ -50,7 +53,7 @@ public final class OverlayGuard {
                                 family == IpFamily.V4 ? "ipv4_addr" : "ipv6_addr");
     }
 
-    private static String segments(Vtep vtep) {
+    private static String forwarding(Vtep vtep) {
         return remove(BOTH_FAMILIES)
                 + """
                 table %1$s %2$s {
@@ -58,8 +61,17 @@ public final class OverlayGuard {
                     type filter hook forward priority mangle; policy accept;
                     tcp flags and syn != 0 iifname { %3$s } oifname != { %3$s } tcp option maxseg size set rt mtu
                   }
+                  chain from_pods {
+                    type filter hook forward priority -300; policy accept;
+                    udp dport %4$d @th,96,24 %5$d iifname { %3$s } oifname != { %3$s } counter drop
+                  }
                 }
-                """.formatted(BOTH_FAMILIES, NAME, '"' + PodNetwork.BRIDGE + "\", \"" + vtep.device() + '"');
+                """.formatted(
+                                BOTH_FAMILIES,
+                                NAME,
+                                '"' + PodNetwork.BRIDGE + "\", \"" + vtep.device() + '"',
+                                vtep.udpPort(),
+                                vtep.vni());
     }
 
     /** Deletes the rules; harmless if there are none. */

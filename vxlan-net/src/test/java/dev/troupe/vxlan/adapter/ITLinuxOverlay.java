@@ -143,6 +143,34 @@ class ITLinuxOverlay {
                 .isBlank();
     }
 
+    /** Masquerading gives the pod's datagrams the address of a member. */
+    @Test
+    void framesThatAPodEncapsulatesDoNotArrive() throws Exception {
+        first.reconcile(second.asPeer());
+        second.reconcile(first.asPeer());
+        String node = "ip netns exec " + second.namespace() + " ";
+        Side pod = new Side("ovp-" + suffix, 3);
+        run("ip netns add " + pod.namespace());
+        try {
+            second.ip("link add pods0 up type veth peer name eth0 netns " + pod.namespace());
+            second.ip("addr add 10.99.0.1/24 dev pods0");
+            run(node + "sysctl -qw net.ipv4.ip_forward=1");
+            run(node + "nft add table ip nat { chain out { type nat hook postrouting priority 100; masquerade; }; }");
+            pod.ip("link set eth0 up");
+            pod.ip("addr add 10.99.0.2/24 dev eth0");
+            pod.ip("route add default via 10.99.0.1");
+            pod.ip("link add forged up type vxlan id 77 dstport 4789 remote " + first.address());
+            pod.ip("addr add 10.98.1.9/24 dev forged");
+            Runnable send = () -> attempt("ip netns exec " + pod.namespace() + " busybox ping -c 1 -W 1 10.98.1.2");
+
+            assertThat(arrivals(first, send)).isZero();
+            run(node + "nft flush chain inet troupe_overlay from_pods");
+            assertThat(arrivals(first, send)).as("without the rule").isPositive();
+        } finally {
+            run("ip netns delete " + pod.namespace());
+        }
+    }
+
     /** How many frames leave the tunnel meanwhile. */
     private static long arrivals(Side side, Runnable meanwhile) {
         long before = received(side);

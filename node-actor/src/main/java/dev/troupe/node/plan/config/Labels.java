@@ -20,6 +20,9 @@ public final class Labels {
 
     public static final String GRACE_PERIOD_SECONDS = "io.kubernetes.pod.terminationGracePeriod";
 
+    /** The annotation of a sandbox that may send only from its own addresses. */
+    public static final String BOUND_ADDRESSES = "dev.troupe.boundAddresses";
+
     /** A container with only its name, ports and preStop hook, as JSON. This and the next two serve a shutdown without agent. */
     public static final String PRE_STOP = "dev.troupe.preStop";
 

@@ -9,15 +9,20 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.Sysctl;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Builds the configuration of a pod's sandbox. */
 public final class SandboxPlan {
+    /** The names with which runtimes grant that capability. */
+    private static final Pattern NET_ADMIN = Pattern.compile("(CAP_)?NET_ADMIN|ALL", Pattern.CASE_INSENSITIVE);
+
     private SandboxPlan() {}
 
     public static SandboxConfig config(Pod pod, int attempt, NodeContext node) {
@@ -28,6 +33,11 @@ public final class SandboxPlan {
             annotations.putAll(metadata.getAnnotations());
         }
         annotations.put(Labels.GRACE_PERIOD_SECONDS, Long.toString(Pods.graceSeconds(pod)));
+        if (hostNetwork || Pods.allContainers(pod).stream().anyMatch(SandboxPlan::administersNetwork)) {
+            annotations.remove(Labels.BOUND_ADDRESSES);
+        } else {
+            annotations.put(Labels.BOUND_ADDRESSES, "true");
+        }
         return new SandboxConfig(
                 new PodIdentity(metadata.getName(), metadata.getNamespace(), metadata.getUid(), attempt),
                 hostNetwork ? "" : HostsFile.hostname(pod, node.clusterDomain()),
@@ -40,6 +50,19 @@ public final class SandboxPlan {
                 sysctls(pod),
                 CgroupPlan.pod(pod).withHugepageLimits(HugePages.limits(pod, node.allocatable())),
                 new SecurityPlan(pod, node).sandbox());
+    }
+
+    /** Such a container may add addresses to its pod, or route the packets of others. */
+    private static boolean administersNetwork(Container container) {
+        SecurityContext context = container.getSecurityContext();
+        if (context == null) {
+            return false;
+        }
+        if (Pods.isTrue(context.getPrivileged())) {
+            return true;
+        }
+        return context.getCapabilities() != null
+                && context.getCapabilities().getAdd().stream().anyMatch(NET_ADMIN.asMatchPredicate());
     }
 
     /** The labels of the sandboxes and containers of a node's pods. */

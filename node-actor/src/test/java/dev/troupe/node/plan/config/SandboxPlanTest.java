@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Names, DNS, /etc/hosts, ports and control group of a pod. */
 class SandboxPlanTest {
@@ -31,6 +33,28 @@ class SandboxPlanTest {
         assertThat(config.logDirectory()).isEqualTo(Path.of("/logs/default_web_uid-1"));
         assertThat(config.labels()).containsEntry(Labels.POD_UID, "uid-1").containsEntry(Labels.NODE, "node-1");
         assertThat(config.cgroupParent()).isEqualTo("/troupe/node-1/besteffort/poduid-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        containers     | {}                                         | true
+        containers     | {"capabilities":{"add":["NET_RAW"]}}       | true
+        containers     | {"capabilities":{"drop":["ALL"]}}          | true
+        containers     | {"capabilities":{"add":["NET_ADMIN"]}}     | false
+        containers     | {"capabilities":{"add":["cap_net_admin"]}} | false
+        containers     | {"capabilities":{"add":["ALL"]}}           | false
+        containers     | {"privileged":true}                        | false
+        initContainers | {"capabilities":{"add":["NET_ADMIN"]}}     | false
+        """)
+    void bindsAPodToItsAddressesUnlessItAdministersItsNetwork(String list, String context, boolean bound) {
+        SandboxConfig config =
+                config("\"%s\":[{\"name\":\"a\",\"image\":\"a\",\"securityContext\":%s}]".formatted(list, context));
+        assertThat(config.annotations().containsKey(Labels.BOUND_ADDRESSES)).isEqualTo(bound);
+    }
+
+    @Test
+    void doesNotBindAPodInTheNodesNetwork() {
+        assertThat(config("\"hostNetwork\":true").annotations()).doesNotContainKey(Labels.BOUND_ADDRESSES);
     }
 
     @Test

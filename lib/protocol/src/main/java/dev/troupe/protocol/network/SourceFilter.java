@@ -1,0 +1,36 @@
+package dev.troupe.protocol.network;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Binds sandboxes to their own addresses: the node drops what they send in the name of others. The stages never fail. A
+ * sandbox that cannot be bound is logged, and keeps its network.
+ */
+public interface SourceFilter {
+    /** Binds nothing. */
+    SourceFilter NONE = new SourceFilter() {
+        @Override
+        public CompletionStage<Void> restore(List<String> sandboxIds) {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletionStage<Void> bind(String sandboxId) {
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public void release(String sandboxId) {}
+    };
+
+    /** Binds these running sandboxes, and no others; once, when the node starts. */
+    CompletionStage<Void> restore(List<String> sandboxIds);
+
+    /** Binds a sandbox that has just got its network. */
+    CompletionStage<Void> bind(String sandboxId);
+
+    /** Forgets a sandbox that has stopped. Harmless for one that is not bound. */
+    void release(String sandboxId);
+}
