@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the disk's reserve (ADR 140). Reclaimable data and the containers of finished pods are deleted at once. Irreplaceable data
- * stays while pods use the room above their requests, and if its deletion would not help.
+ * Frees the disk's reserve (ADR 140). Reclaimable data is deleted at once. Irreplaceable data stays while pods use the room above
+ * their requests, and if its deletion would not help. The containers of finished pods go only before an eviction or such a deletion.
  */
 final class DiskReclaim {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReclaim.class);
@@ -75,8 +76,12 @@ final class DiskReclaim {
         hasDeletionFailed = false;
     }
 
-    /** Blocks. Only one run may be active at a time. */
-    Result run(Need need) {
+    /**
+     * Blocks. Only one run may be active at a time.
+     *
+     * @param shortDisks a folder on each disk for which pods would be evicted
+     */
+    Result run(Need need, List<Path> shortDisks) {
         Instant since = dueSince;
         dueSince = null; // Only a run that calls for the deletion too continues the confirmation.
         boolean hasLacked = disk.lacksRoom();
@@ -89,8 +94,7 @@ final class DiskReclaim {
             return Result.NOT_FREED;
         }
         Instant now = clock.instant();
-        if (finished.removeFiles() && !now.isBefore(nextWaitForContainers)) {
-            nextWaitForContainers = now.plus(RETRY_INTERVAL);
+        if (waitsForFinishedPods(shortDisks, now)) {
             return Result.UNDECIDED;
         }
         if (!disk.lacksRoom()) {
@@ -107,8 +111,18 @@ final class DiskReclaim {
         }
     }
 
+    /** Removes the files of finished pods if they are on one of these disks. Returns whether to measure again before the next step. */
+    private boolean waitsForFinishedPods(List<Path> disks, Instant now) {
+        if (!finished.removeFiles(disks) || now.isBefore(nextWaitForContainers)) {
+            return false;
+        }
+        nextWaitForContainers = now.plus(RETRY_INTERVAL);
+        return true;
+    }
+
     private Result deleteIrreplaceable(Need need, Instant since, Instant now) throws IOException {
-        if (podsGoFirst() || !disk.canMakeRoom(need)) {
+        List<Path> disks = podsGoFirst() ? List.of() : disk.disksWithDeletions(need);
+        if (disks.isEmpty()) {
             hasDeletionFailed = false;
             nextRetry = now.plus(RETRY_INTERVAL);
             return Result.NOT_FREED;
@@ -116,6 +130,9 @@ final class DiskReclaim {
         if (now.isBefore(since.plus(CONFIRMATION))) {
             dueSince = since;
             return hasDeletionFailed ? Result.NOT_FREED : Result.UNDECIDED;
+        }
+        if (waitsForFinishedPods(disks, now)) {
+            return Result.UNDECIDED;
         }
         disk.deleteIrreplaceable(need);
         if (disk.lacksRoom()) {

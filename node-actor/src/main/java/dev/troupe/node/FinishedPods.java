@@ -2,6 +2,7 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
+import dev.troupe.host.file.DiskBudget;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.plan.config.SandboxPlan;
@@ -32,8 +33,15 @@ final class FinishedPods {
         this.folders = new PodFolders(parts.settings().paths());
     }
 
-    /** Returns whether anything was removed. Failures are only logged, because other data can still give way. */
-    boolean removeFiles() {
+    /**
+     * Returns whether anything was removed. Failures are only logged, because other data can still give way.
+     *
+     * @param disks folders on the disks that need room; nothing is removed unless one of them has containers or logs
+     */
+    boolean removeFiles(List<Path> disks) {
+        if (disks.isEmpty()) {
+            return false;
+        }
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
         List<Pod> finished = parts.feed().list(ours).objects().stream()
                 .map(object -> object.as(Pod.class))
@@ -41,8 +49,11 @@ final class FinishedPods {
                 .toList();
         List<ContainerSummary> containers;
         try {
-            containers = finished.isEmpty() ? List.of() : containers();
-        } catch (CompletionException e) {
+            if (finished.isEmpty() || !hasFilesOn(disks)) {
+                return false;
+            }
+            containers = containers();
+        } catch (IOException | CompletionException e) {
             LOG.warn("cannot list the containers of finished pods: {}", Failures.text(e));
             return false;
         }
@@ -55,6 +66,18 @@ final class FinishedPods {
             }
         }
         return hasRemoved;
+    }
+
+    private boolean hasFilesOn(List<Path> disks) throws IOException {
+        Path containers =
+                parts.runtime().imageFileSystem().toCompletableFuture().join().mountpoint();
+        Path logs = parts.settings().paths().logs();
+        for (Path disk : disks) {
+            if (DiskBudget.isSameDisk(disk, containers) || DiskBudget.isSameDisk(disk, logs)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<ContainerSummary> containers() {

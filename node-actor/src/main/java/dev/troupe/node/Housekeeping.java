@@ -16,6 +16,7 @@ import dev.troupe.node.port.ImageFacts;
 import dev.troupe.protocol.time.BackOff;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     private void notSeen(String why) {
         getContext().getLog().info("cannot determine the disk usage: {}", why);
         boolean isShort = !machine.thresholds().observeNode(nodeSpace(), now()).isEmpty();
-        if (beginsToReclaim(isShort)) {
+        if (beginsToReclaim(isShort ? List.of(nodeFolder()) : List.of())) {
             return;
         }
         if (!now().isBefore(nextRegular)) {
@@ -149,8 +150,16 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         List<EvictionRanking.Shortage> shortages =
                 new ArrayList<>(machine.thresholds().observeImages(space, now));
         boolean imagesShort = !shortages.isEmpty();
-        shortages.addAll(machine.thresholds().observeNode(nodeSpace(), now));
-        if (beginsToReclaim(!shortages.isEmpty())) {
+        List<Path> shortDisks = new ArrayList<>();
+        if (imagesShort) {
+            shortDisks.add(seen.files().mountpoint());
+        }
+        List<EvictionRanking.Shortage> ofNode = machine.thresholds().observeNode(nodeSpace(), now);
+        if (!ofNode.isEmpty()) {
+            shortages.addAll(ofNode);
+            shortDisks.add(nodeFolder());
+        }
+        if (beginsToReclaim(shortDisks)) {
             return;
         }
         if (collection == null) {
@@ -180,7 +189,8 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
     }
 
     /** Data is deleted for the reserve before a shortage is reported. The disks are measured again afterwards. */
-    private boolean beginsToReclaim(boolean isShort) {
+    private boolean beginsToReclaim(List<Path> shortDisks) {
+        boolean isShort = !shortDisks.isEmpty();
         Need need = isShort ? Need.SHORTAGE : Need.RESERVE;
         boolean hasReclaimed = reclaimedFor != null && reclaimedFor.isAtLeast(need);
         boolean isNeeded = isShort || parts.disk().lacksRoom();
@@ -194,7 +204,7 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
         reclaim = Reclaim.AWAITED;
         getContext()
                 .pipeToSelf(
-                        CompletableFuture.supplyAsync(() -> deletions.run(need), parts.blocking()),
+                        CompletableFuture.supplyAsync(() -> deletions.run(need, shortDisks), parts.blocking()),
                         (result, failure) ->
                                 new Reclaimed(failure == null ? result : DiskReclaim.Result.NOT_FREED, failure));
         timers.startSingleTimer("reclaim", new ReclaimOverdue(), RECLAIM_TIMEOUT);
@@ -307,9 +317,13 @@ final class Housekeeping extends AbstractBehavior<Housekeeping.Command> {
                 .ifPresent(node -> parts.events().record(node, "", "Warning", reason, message, "kubelet"));
     }
 
+    private Path nodeFolder() {
+        return parts.settings().paths().state();
+    }
+
     private DiskSpace nodeSpace() {
         try {
-            return FileSystems.space(parts.settings().paths().state());
+            return FileSystems.space(nodeFolder());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

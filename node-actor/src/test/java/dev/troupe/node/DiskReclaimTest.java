@@ -30,6 +30,9 @@ final class DiskReclaimTest {
     /** A reserve that no disk has free. */
     private static final long FULL = Long.MAX_VALUE / 2;
 
+    /** A file system with neither containers nor logs. It is only measured. */
+    private static final Path OTHER_DISK = Path.of("/dev/shm");
+
     private final AgentHarness harness;
 
     DiskReclaimTest(@TempDir Path folder) {
@@ -50,6 +53,25 @@ final class DiskReclaimTest {
             harness.cluster.create(pod);
             harness.awaitPhase("web-" + i, "Running");
         }
+    }
+
+    private void runJob() throws Exception {
+        PodBuilder job = harness.pod("job");
+        job.spec().put("restartPolicy", "Never");
+        AgentHarness.mainContainer(job).put("image", "i9:1");
+        harness.cluster.create(job);
+        harness.passTimeUntil(
+                Duration.ofMinutes(1),
+                () -> harness.status("job").path("phase").asText().equals("Succeeded"));
+    }
+
+    /** Leaves the container of a finished pod, and nothing reclaimable. */
+    private DiskReclaim reclaimAfterJob() throws Exception {
+        runJob();
+        harness.stopAgent();
+        harness.settle();
+        harness.disk.setReclaimer(Expendable.PULLED_IMAGES, _ -> Outcome.DONE);
+        return new DiskReclaim(harness.parts(harness.settings));
     }
 
     private int imageCount() {
@@ -78,13 +100,7 @@ final class DiskReclaimTest {
 
     @Test
     void theContainersOfAFinishedPodGoBeforeAnyEvictionAndItsLogIsKept() throws Exception {
-        PodBuilder job = harness.pod("job");
-        job.spec().put("restartPolicy", "Never");
-        AgentHarness.mainContainer(job).put("image", "i9:1");
-        harness.cluster.create(job);
-        harness.passTimeUntil(
-                Duration.ofMinutes(1),
-                () -> harness.status("job").path("phase").asText().equals("Succeeded"));
+        runJob();
         // Young images stay, and their age counts from the check that first sees them.
         Instant old = harness.clock.instant().plus(Duration.ofMinutes(3));
         harness.passTimeUntil(
@@ -115,6 +131,46 @@ final class DiskReclaimTest {
     }
 
     @Test
+    void aFinishedPodKeepsItsContainerWhileOnlyTheReserveIsLacking() throws Exception {
+        DiskReclaim reclaim = reclaimAfterJob();
+        harness.reserveBytes.set(FULL);
+
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.NOT_FREED);
+        assertThat(harness.containers()).hasSize(1);
+    }
+
+    @Test
+    void aFinishedPodLosesItsContainerBeforeIrreplaceableDataGoes() throws Exception {
+        DiskReclaim reclaim = reclaimAfterJob();
+        AtomicInteger deletions = new AtomicInteger();
+        whenSnapshotsGo(deletions::incrementAndGet);
+        harness.reserveBytes.set(FULL);
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.UNDECIDED);
+        assertThat(harness.containers()).as("the lack may pass").hasSize(1);
+
+        harness.clock.advance(Duration.ofSeconds(20));
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.UNDECIDED);
+        assertThat(harness.containers()).isEmpty();
+        assertThat(deletions).hasValue(0);
+    }
+
+    @Test
+    void aFinishedPodKeepsItsContainerIfAnotherDiskIsFull() throws Exception {
+        DiskReclaim reclaim = reclaimAfterJob();
+        AtomicInteger deletions = new AtomicInteger();
+        whenSnapshotsGo(deletions::incrementAndGet);
+        var _ = harness.disk.forFolder(OTHER_DISK, 200);
+        reclaim.run(Need.SHORTAGE, List.of(OTHER_DISK));
+        harness.clock.advance(Duration.ofSeconds(20));
+        reclaim.run(Need.SHORTAGE, List.of(OTHER_DISK));
+        assertThat(harness.containers()).hasSize(1);
+        assertThat(deletions).hasValue(1);
+
+        reclaim.run(Need.SHORTAGE, List.of(harness.settings.paths().logs()));
+        assertThat(harness.containers()).isEmpty();
+    }
+
+    @Test
     void eachDeletionIsConfirmedAndEvictionsDoNotWaitForOneThatFreesNothing() throws Exception {
         List<Instant> deletions = new CopyOnWriteArrayList<>();
         whenSnapshotsGo(() -> deletions.add(harness.clock.instant()));
@@ -134,17 +190,17 @@ final class DiskReclaimTest {
         whenSnapshotsGo(deletions::incrementAndGet);
         harness.reserveBytes.set(FULL);
         DiskReclaim reclaim = new DiskReclaim(harness.parts(harness.settings));
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.UNDECIDED);
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.UNDECIDED);
 
         harness.disk.setReclaimer(Expendable.CACHES, _ -> Outcome.PENDING);
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.NOT_FREED);
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.NOT_FREED);
         harness.clock.advance(Duration.ofSeconds(20));
         harness.disk.setReclaimer(Expendable.CACHES, _ -> Outcome.DONE);
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.UNDECIDED);
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.UNDECIDED);
         assertThat(deletions).hasValue(0);
 
         harness.clock.advance(Duration.ofSeconds(20));
-        assertThat(reclaim.run(Need.RESERVE)).isEqualTo(DiskReclaim.Result.NOT_FREED);
+        assertThat(reclaim.run(Need.RESERVE, List.of())).isEqualTo(DiskReclaim.Result.NOT_FREED);
         assertThat(deletions).hasValue(1);
     }
 }

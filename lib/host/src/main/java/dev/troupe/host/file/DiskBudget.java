@@ -203,7 +203,14 @@ public final class DiskBudget {
 
     /** Whether {@link #deleteIrreplaceable} would delete anything. */
     public boolean canMakeRoom(Need need) throws IOException {
-        return !demandOn(ReclaimOrder.IRREPLACEABLE, need).budgets().isEmpty();
+        return !disksWithDeletions(need).isEmpty();
+    }
+
+    /** Returns a folder on each disk on which {@link #deleteIrreplaceable} would delete anything. */
+    public List<Path> disksWithDeletions(Need need) throws IOException {
+        return demandOn(ReclaimOrder.IRREPLACEABLE, need).budgets().stream()
+                .map(budget -> budget.folder)
+                .toList();
     }
 
     /**
