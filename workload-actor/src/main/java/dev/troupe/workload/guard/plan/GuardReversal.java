@@ -116,25 +116,34 @@ public final class GuardReversal {
     private boolean hasExemptChange(ResourceKey key, Instant since, String restartCause) {
         Predicate<JournalEntry> isPartOfChange = row -> row.event().at().isAfter(since.minus(SHORTLY_BEFORE))
                 || restartCause.equals(ConfigContent.name(key) + '@' + row.revision());
-        List<JournalEntry> versions =
-                history.back(key).filter(JournalEntry::exists).toList();
-        // If the object was created only shortly before, its first version is the earlier one.
-        Optional<JournalEntry> earlier = versions.stream()
-                .filter(isPartOfChange.negate())
-                .findFirst()
-                .or(() -> versions.reversed().stream().findFirst());
-        Optional<JournalEntry> changed = versions.stream()
-                .filter(row -> !row.event().at().isAfter(since.plus(GuardSteps.TOGETHER)))
-                .findFirst();
-        if (earlier.isEmpty() || changed.isEmpty()) {
+        JournalEntry present = null;
+        JournalEntry changed = null;
+        JournalEntry earlier = null;
+        // The content from before a deletion may be erased, so it proves no change.
+        for (JournalEntry row : (Iterable<JournalEntry>) history.back(key)::iterator) {
+            if (!row.exists()) {
+                break;
+            }
+            if (present == null) {
+                present = row;
+            }
+            if (changed == null && !row.event().at().isAfter(since.plus(GuardSteps.TOGETHER))) {
+                changed = row;
+            }
+            // If the object was created only shortly before, its first version is the earlier one.
+            earlier = row;
+            if (!isPartOfChange.test(row)) {
+                break;
+            }
+        }
+        if (present == null || changed == null || earlier == null) {
             return false;
         }
-        JournalEntry present = versions.getFirst();
-        String earlierDigest = digest(earlier.get());
+        String earlierDigest = digest(earlier);
         boolean isExempt = GuardSetting.isOff(present.object())
-                || (GuardSetting.isOff(earlier.get().object())
+                || (GuardSetting.isOff(earlier.object())
                         && digest(present).equals(good.configs().get(ConfigContent.name(key))));
-        return isExempt && !earlierDigest.equals(digest(changed.get())) && !earlierDigest.equals(digest(present));
+        return isExempt && !earlierDigest.equals(digest(changed)) && !earlierDigest.equals(digest(present));
     }
 
     private GuardedWorkload withTemplate(Setup setup) {
