@@ -2,15 +2,18 @@ package dev.troupe.storage.backup;
 
 import dev.troupe.api.view.NodeView;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.copy.VolumeArchive;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What backups need to know of a Node.
  *
+ * @param orphans the names of the volumes of which it has content that no PersistentVolume uses
  * @param awaySince when the controller first saw that it is not ready; null while it is
  */
 record BackupNode(
@@ -18,6 +21,7 @@ record BackupNode(
         String hostname,
         boolean hasBackupTarget,
         boolean isOutOfService,
+        List<String> orphans,
         @Nullable Instant awaySince) {
     private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
@@ -35,6 +39,9 @@ record BackupNode(
                 !isReady
                         && node.spec().taints().stream()
                                 .anyMatch(taint -> taint.key().equals(OUT_OF_SERVICE)),
+                OrphanedVolume.of(object.view()).stream()
+                        .map(OrphanedVolume::name)
+                        .toList(),
                 isReady ? null : since);
     }
 

@@ -8,6 +8,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.volume.OrphanedVolume;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
 import dev.troupe.protocol.volume.copy.VolumeForm;
@@ -101,6 +102,20 @@ class VolumeBackupControllerTest extends BackedUpVolume {
         StoredObject operation = awaitRestoration();
         cluster.edit(operation.key(), tree -> Json.child(tree, "status").put("phase", "Succeeded"));
         awaitLive("BACKUP c1 w1");
+    }
+
+    @Test
+    void noBackupIsRestoredWhileAnotherNodeListsTheVolume() throws IOException {
+        ResourceKey other = ResourceKey.clusterScoped(Resources.NODES, "w2");
+        node("w2", false, true);
+        annotate(other, OrphanedVolume.KEY, "pv /volumes/pv");
+        startFromBackup();
+        awaitLive("FORMER w1");
+        report(live().getFirst(), "phase", "Lost");
+        awaitWaiting("troupe volume promote pvc/db -n default --node w2");
+
+        annotate(other, OrphanedVolume.KEY, "unrelated /volumes/unrelated");
+        awaitOperations("Restore");
     }
 
     @Test
