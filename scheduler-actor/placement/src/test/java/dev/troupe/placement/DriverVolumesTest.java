@@ -14,6 +14,8 @@ import dev.troupe.testkit.ManualClock;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which volumes nodes can use, also if their CSI driver cannot take another one. */
 class DriverVolumesTest {
@@ -86,6 +88,28 @@ class DriverVolumesTest {
         assertThat(passes(new VolumeBinding(), pod("web", "data"))).isFalse();
         put(storageClass.formatted("\"local.troupe.dev/size-limit\": \"none\""));
         assertThat(passes(new VolumeBinding(), pod("web", "data"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, file-system, true", "file-system, none, false"})
+    void aCloneNeedsLoopDevicesOnlyIfItsSourceIsAFile(String ofSource, String ofClass, boolean fits) {
+        nodes.putNode(Builders.node("n1")
+                .with(tree -> tree.withObject("/metadata/annotations").put("local.troupe.dev/size-limit", "none"))
+                .stored());
+        volume("source");
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "source"}, "spec": {
+             "capacity": {"storage": "1Gi"}, "csi": {"driver": "local.troupe.dev", "volumeHandle": "source",
+              "volumeAttributes": {"local.troupe.dev/size-limit": "%s"}}}}""".formatted(ofSource));
+        put("""
+            {"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass",
+             "metadata": {"name": "local", "annotations": {"local.troupe.dev/size-limit": "%s"}},
+             "provisioner": "local.troupe.dev", "volumeBindingMode": "WaitForFirstConsumer"}""".formatted(ofClass));
+        put("""
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "data"},
+             "spec": {"storageClassName": "local", "resources": {"requests": {"storage": "2Gi"}},
+              "dataSource": {"kind": "PersistentVolumeClaim", "name": "source"}}}""");
+        assertThat(passes(new VolumeBinding(), pod("web", "data"))).isEqualTo(fits);
     }
 
     @Test

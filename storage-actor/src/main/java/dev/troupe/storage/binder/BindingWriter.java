@@ -17,6 +17,7 @@ import dev.troupe.protocol.volume.LocalVolumes;
 import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.VolumeAnnotations;
 import dev.troupe.protocol.volume.binding.Claim;
+import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.Words;
 import dev.troupe.storage.plan.VolumeHolder;
@@ -265,6 +266,12 @@ final class BindingWriter {
             told.put(claim.object().key(), new Told(message, now));
         }
         return CompletableFuture.completedFuture(ReconcileResult.again(REPETITION));
+    }
+
+    /** Tells why a node cannot have the volume. If the scheduler has selected that node, it has to select again. */
+    CompletionStage<ReconcileResult> rejectNode(Claim claim, StorageClass storageClass, String message) {
+        CompletionStage<ReconcileResult> waiting = pending(claim, "Warning", "ProvisioningFailed", message);
+        return storageClass.waitsForConsumer() ? waiting.thenCompose(_ -> unselectNode(claim)) : waiting;
     }
 
     /** The scheduler has to select a node again. */

@@ -58,9 +58,23 @@ final class FilledVolumes {
                     yield failed(claim, storageClass, "no node is allowed by the class");
                 }
                 String obstacle = obstacle(claim, source, node);
-                yield obstacle.isEmpty() ? order(claim, source, node) : failed(claim, storageClass, obstacle);
+                if (obstacle.isEmpty()) {
+                    yield order(claim, source, node);
+                }
+                yield isAvoided(StorageNode.of(node), claim, storageClass, source)
+                        ? writer.rejectNode(claim, storageClass, VolumeProvisioner.failure(storageClass, obstacle))
+                        : failed(claim, storageClass, obstacle);
             }
         };
+    }
+
+    /** Whether the scheduler would not select this node again. It knows the form of a source claim, but not that of a snapshot. */
+    private static boolean isAvoided(
+            StorageNode node, Claim claim, StorageClass storageClass, DataSource.Found source) {
+        if (claim.sourceClaim().isPresent()) {
+            return node.lacksLimit() && source.form() != VolumeForm.DIRECTORY;
+        }
+        return !VolumeProvisioner.canLimit(node, claim, storageClass);
     }
 
     private String near(DataSource.Found source, StorageClass storageClass, String otherwise) {

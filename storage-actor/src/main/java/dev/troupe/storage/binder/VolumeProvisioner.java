@@ -104,13 +104,10 @@ final class VolumeProvisioner {
                     "this version of Troupe does not know the value of " + SizeLimit.KEY + " on the node " + node);
         }
         if (!canLimit(found, claim, storageClass)) {
-            return failed(
-                    claim,
-                    failure(
-                            storageClass,
-                            "the node " + node + " cannot limit the size of a volume, because it lacks loop devices or"
-                                    + " e2fsprogs. Provide them and restart Troupe there, or use a class with the annotation "
-                                    + SizeLimit.KEY + ": none"));
+            String cause = "the node " + node + " cannot limit the size of a volume, because it lacks loop devices or"
+                    + " e2fsprogs. Provide them and restart Troupe there, or use a class with the annotation "
+                    + SizeLimit.KEY + ": none";
+            return writer.rejectNode(claim, storageClass, failure(storageClass, cause));
         }
         SizeLimit limit = sizeLimit(claim, storageClass, node, found.sizeLimit());
         boolean isFile = limit == SizeLimit.FILE_SYSTEM || claim.mode().equals("Block");
@@ -119,7 +116,7 @@ final class VolumeProvisioner {
         return writer.provision(claim, NewVolume.local(claim, storageClass, hostname, limit, isPooled));
     }
 
-    private static boolean canLimit(StorageNode node, Claim claim, StorageClass storageClass) {
+    static boolean canLimit(StorageNode node, Claim claim, StorageClass storageClass) {
         String ofClaim = claim.object().metadata().annotation(SizeLimit.KEY);
         return !node.lacksLimit() || !SizeLimit.isRequired(ofClaim, storageClass.sizeLimit());
     }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Claims that get new volumes, or cannot get any. */
 class VolumeProvisionerTest {
@@ -150,6 +151,42 @@ class VolumeProvisionerTest {
         await().untilAsserted(
                         () -> assertThat(cluster.existing(claim).metadata().annotation(SizeLimit.KEY))
                                 .isEqualTo("file-system"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", \"dataSource\": {\"kind\": \"PersistentVolumeClaim\", \"name\": \"source\"}"})
+    void theSchedulerSelectsAgainIfTheNodeLacksLoopDevices(String fields) {
+        cluster.edit(
+                ResourceKey.clusterScoped(Resources.NODES, "n1"),
+                tree -> tree.withObject("/metadata/annotations").put(SizeLimit.KEY, "none"));
+        boundFileOnAnotherNode("source");
+        storageClass(
+                "standard", "\"provisioner\": \"local.troupe.dev\", \"volumeBindingMode\": \"WaitForFirstConsumer\"");
+        ResourceKey claim = claim("standard", fields);
+        cluster.edit(claim, tree -> tree.withObject("/metadata/annotations").put(SELECTED, "n1"));
+
+        await().untilAsserted(() -> assertThat(events.messages("ProvisioningFailed"))
+                .anyMatch(message -> message.contains("lacks loop devices")));
+        await().untilAsserted(
+                        () -> assertThat(cluster.existing(claim).metadata().annotation(SELECTED))
+                                .isEmpty());
+    }
+
+    private void boundFileOnAnotherNode(String name) {
+        create(Builders.node("n2").label("kubernetes.io/hostname", "n2").tree());
+        create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "file"},
+             "spec": {"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "",
+              "csi": {"driver": "local.troupe.dev", "volumeHandle": "file",
+               "volumeAttributes": {"local.troupe.dev/size-limit": "file-system"}},
+              "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+               {"key": "kubernetes.io/hostname", "operator": "In", "values": ["n2"]}]}]}}}}"""));
+        ResourceKey claim = create((ObjectNode) Json.read("""
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"namespace": "default", "name": "%s"},
+             "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}},
+              "storageClassName": "", "volumeName": "file"}}""".formatted(name)));
+        await().untilAsserted(() ->
+                assertThat(now(claim).at("/status/phase").asText()).isEqualTo("Bound"));
     }
 
     @Test

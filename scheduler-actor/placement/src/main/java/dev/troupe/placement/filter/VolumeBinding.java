@@ -10,11 +10,13 @@ import dev.troupe.protocol.volume.SizeLimit;
 import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.StorageClass;
 import dev.troupe.protocol.volume.binding.Volume;
+import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The node must be able to use the pod's volumes, and those that its claims are still to get. */
@@ -143,14 +145,24 @@ public final class VolumeBinding implements Filter {
         }
         if (nodes.lacksSizeLimit(place)
                 && storageClass.provisioner().equals(LocalVolumes.DRIVER)
-                && SizeLimit.isRequired(
-                        claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit())) {
+                && needsLoopDevice(claim, storageClass, nodes)) {
             return NO_LIMIT;
         }
         boolean hasSpace = nodes.volumes()
                 .drivers()
                 .hasSpace(storageClass.provisioner(), storageClass.name(), claim.request(), nodes.labels(place));
         return hasSpace ? List.of() : NO_SPACE;
+    }
+
+    /** A clone has the form of its source, whatever its class says. */
+    private static boolean needsLoopDevice(Claim claim, StorageClass storageClass, NodeTable nodes) {
+        Optional<Volume> source = claim.sourceClaim()
+                .map(nodes.volumes()::claim)
+                .map(found -> nodes.volumes().volume(found.volumeName()));
+        if (source.isPresent()) {
+            return VolumeForm.of(source.get().object().view()) != VolumeForm.DIRECTORY;
+        }
+        return SizeLimit.isRequired(claim.object().metadata().annotation(SizeLimit.KEY), storageClass.sizeLimit());
     }
 
     @Override

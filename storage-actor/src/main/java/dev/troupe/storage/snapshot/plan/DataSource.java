@@ -1,16 +1,13 @@
 package dev.troupe.storage.snapshot.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
-import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.volume.SizeLimit;
+import dev.troupe.protocol.volume.binding.Claim;
 import dev.troupe.protocol.volume.binding.Volume;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumeHome;
-import java.util.List;
 import java.util.Optional;
 
 /** What fills the volume of a new claim. */
@@ -25,19 +22,10 @@ public sealed interface DataSource {
 
     /** The snapshot or the claim that a claim names as its source, if that is in its own namespace. */
     static Optional<ResourceKey> named(StoredObject claim) {
-        JsonNode spec = claim.view().path("spec");
-        JsonNode source = spec.path(spec.hasNonNull("dataSourceRef") ? "dataSourceRef" : "dataSource");
         String namespace = claim.key().namespace();
-        String resource = switch (Json.text(source, "apiGroup") + "/" + Json.text(source, "kind")) {
-            case "/PersistentVolumeClaim" -> Resources.PERSISTENT_VOLUME_CLAIMS;
-            case SnapshotView.GROUP + "/VolumeSnapshot" -> SnapshotView.RESOURCE;
-            default -> "";
-        };
-        String name = Json.text(source, "name");
-        boolean isElsewhere = !List.of("", namespace).contains(Json.text(source, "namespace"));
-        return resource.isEmpty() || isElsewhere || name.isEmpty() || name.contains("/")
-                ? Optional.empty()
-                : Optional.of(new ResourceKey(resource, namespace, name));
+        Optional<ResourceKey> snapshot = Claim.sourceName(claim, SnapshotView.GROUP, "VolumeSnapshot")
+                .map(name -> new ResourceKey(SnapshotView.RESOURCE, namespace, name));
+        return snapshot.or(() -> Claim.of(claim).sourceClaim());
     }
 
     static DataSource find(ResourceKey key, StorageObjects objects) {

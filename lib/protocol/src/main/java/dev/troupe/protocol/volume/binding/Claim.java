@@ -3,6 +3,8 @@ package dev.troupe.protocol.volume.binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
@@ -65,6 +67,24 @@ public record Claim(
     static String volumeMode(JsonNode spec) {
         String mode = Json.text(spec, "volumeMode");
         return mode.isEmpty() ? "Filesystem" : mode;
+    }
+
+    /** The claim whose content is to fill its volume. */
+    public Optional<ResourceKey> sourceClaim() {
+        return sourceName(object, "", "PersistentVolumeClaim")
+                .map(name -> new ResourceKey(
+                        Resources.PERSISTENT_VOLUME_CLAIMS, object.key().namespace(), name));
+    }
+
+    /** The name of a claim's data source, if that is of this kind and in the claim's own namespace. */
+    public static Optional<String> sourceName(StoredObject claim, String group, String kind) {
+        JsonNode spec = claim.view().path("spec");
+        JsonNode source = spec.path(spec.hasNonNull("dataSourceRef") ? "dataSourceRef" : "dataSource");
+        boolean isOfKind = Json.text(source, "apiGroup").equals(group)
+                && Json.text(source, "kind").equals(kind);
+        boolean isElsewhere = !List.of("", claim.key().namespace()).contains(Json.text(source, "namespace"));
+        String name = Json.text(source, "name");
+        return !isOfKind || isElsewhere || name.isEmpty() || name.contains("/") ? Optional.empty() : Optional.of(name);
     }
 
     /** Whether it takes no other volume than that of a deleted claim, and does not have it yet. */
