@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
@@ -27,7 +28,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deleted Secrets whose content stays for a time. Without a key, the database shows which rows have it. */
 class ITKeptSecrets {
@@ -99,8 +103,10 @@ class ITKeptSecrets {
         }
     }
 
-    @Test
-    void theLongestTimeOfAllControlNodesCounts() throws SQLException {
+    /** The node c1 has had a day. It keeps that without a setting, and otherwise the hour of c2 is the longest time. */
+    @ParameterizedTest
+    @CsvSource({",24", "0s,1"})
+    void theLongestTimeOfAllControlNodesCounts(@Nullable String setting, int hours) throws SQLException {
         try (TestNode node = keeping("1h")) {
             controlNode(node, "c1", true, "86400");
             controlNode(node, "c2", true, "3600");
@@ -110,15 +116,19 @@ class ITKeptSecrets {
             createAndDelete(node, secret("a"));
         }
         interruptErasureOf("first");
-        try (TestNode without = new TestNode(
-                TestSystem.local(database).withValue("troupe.machine.name", ConfigValueFactory.fromAnyRef("c1")))) {
+        Config config =
+                TestSystem.local(database).withValue("troupe.machine.name", ConfigValueFactory.fromAnyRef("c1"));
+        if (setting != null) {
+            config = config.withValue("troupe.keep-deleted.secrets", ConfigValueFactory.fromAnyRef(setting));
+        }
+        try (TestNode restarted = new TestNode(config)) {
             awaitContentOf("a");
-            createAndDelete(without, secret("b"));
-            createAndDelete(without, SecretErasure.of(createAndDelete(without, secret("c"))));
+            createAndDelete(restarted, secret("b"));
+            createAndDelete(restarted, SecretErasure.of(createAndDelete(restarted, secret("c"))));
             awaitContentOf("a", "b");
-            assertThat(without.persistence().history().kept().secrets(""))
+            assertThat(restarted.persistence().history().kept().secrets(""))
                     .extracting(kept -> Duration.between(kept.deletedAt(), kept.until()))
-                    .containsExactly(Duration.ofHours(1), Duration.ofHours(1));
+                    .containsExactly(Duration.ofHours(hours), Duration.ofHours(hours));
         }
     }
 
