@@ -110,7 +110,7 @@ public final class RemoteObjects implements ObjectClient {
     }
 
     private CompletableFuture<JsonNode> send(ResourceKey key, Function<RestClient, RestRequest> request) {
-        return queues.computeIfAbsent(key.resource(), _ -> new RequestQueue(REQUESTS_A_RESOURCE))
+        return queues.computeIfAbsent(key.resource(), _ -> new RequestQueue(REQUESTS_A_RESOURCE, System::nanoTime))
                 .send(() -> sendNow(request));
     }
 

@@ -1,37 +1,48 @@
 package dev.troupe.node.remote;
 
 import dev.troupe.api.ApiException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a few requests run at a time. The others wait in their order, and their time limits begin when they are sent. Thread-safe. */
 final class RequestQueue {
-    static final int MAX_WAITING = 1000;
+    /** The sender of an older request should look again at what it wants to write. */
+    static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     private final int limit;
+    private final LongSupplier nanoTime;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private int running;
 
     /** Whether a thread is starting requests. One that fails at once would otherwise start the next on the same stack. */
     private boolean isStarting;
 
-    RequestQueue(int limit) {
+    /** @param nanoTime a monotonic clock */
+    RequestQueue(int limit, LongSupplier nanoTime) {
         this.limit = limit;
+        this.nanoTime = nanoTime;
     }
 
-    /** Fails at once with 429 if too many wait, as they do while the control node answers nothing in time. */
+    /** Fails with 429, and sends nothing, if its turn comes too late, as it does while the control node answers nothing in time. */
     <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request) {
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
-        CompletableFuture<T> answer = turn.thenCompose(_ -> request.get());
+        long queuedAt = nanoTime.getAsLong();
+        CompletableFuture<T> answer = turn.thenCompose(_ -> {
+            if (nanoTime.getAsLong() - queuedAt > LONGEST_WAIT.toNanos()) {
+                throw ApiException.tooManyRequests(
+                        "the request has waited for more than " + LONGEST_WAIT.toSeconds()
+                                + " s behind others of this node",
+                        1);
+            }
+            return request.get();
+        });
         var _ = answer.whenComplete((_, _) -> ended());
         synchronized (this) {
-            if (waiting.size() == MAX_WAITING) {
-                return CompletableFuture.failedFuture(
-                        ApiException.tooManyRequests(MAX_WAITING + " requests of this node wait for their turn", 1));
-            }
             waiting.add(() -> turn.complete(true));
         }
         startWaiting();

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RequestQueueTest {
-    private final RequestQueue queue = new RequestQueue(2);
+    private final AtomicLong nanos = new AtomicLong();
+    private final RequestQueue queue = new RequestQueue(2, nanos::get);
     private final List<CompletableFuture<String>> sent = new ArrayList<>();
 
     private CompletableFuture<String> send() {
@@ -35,14 +37,29 @@ class RequestQueueTest {
     }
 
     @Test
-    void refusesMoreThanItsLimitAndSurvivesManyThatFailAtOnce() {
+    void aRequestThatHasWaitedTooLongIsNotSent() {
+        var _ = List.of(send(), send());
+        CompletableFuture<String> stale = send();
+        nanos.addAndGet(RequestQueue.LONGEST_WAIT.toNanos());
+        CompletableFuture<String> fresh = send();
+        nanos.incrementAndGet();
+
+        sent.getFirst().complete("first");
+        sent.getLast().complete("fresh");
+
+        assertThat(stale.exceptionNow()).hasMessageContaining("has waited for more than 30 s");
+        assertThat(fresh).isCompletedWithValue("fresh");
+        assertThat(sent).hasSize(3);
+    }
+
+    @Test
+    void survivesManyThatFailAtOnce() {
         var _ = List.of(send(), send());
         List<CompletableFuture<String>> answers = new ArrayList<>();
-        for (int i = 0; i < RequestQueue.MAX_WAITING; i++) {
+        for (int i = 0; i < 10_000; i++) {
             answers.add(queue.send(() -> CompletableFuture.failedFuture(new IllegalStateException("no control node"))));
         }
 
-        assertThat(send().exceptionNow()).hasMessageContaining("1000 requests of this node wait");
         sent.getFirst().complete("first");
 
         assertThat(answers).allMatch(answer -> answer.exceptionNow() instanceof IllegalStateException);
