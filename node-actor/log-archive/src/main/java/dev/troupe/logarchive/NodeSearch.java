@@ -119,13 +119,15 @@ final class NodeSearch implements AutoCloseable {
         Map<String, KeptPod> pods = new HashMap<>();
         pods().forEach(pod -> pods.put(pod.uid, pod));
         List<ArchiveFiles.Plain> plain = new ArrayList<>();
-        for (String uid : files.uidsOfAgent()) {
+        // A recording searches for each pod, and must not list the files of all pods each time.
+        String onlyUid = search.scope().podUid();
+        for (String uid : onlyUid.isEmpty() ? files.uidsOfAgent() : Set.of(onlyUid)) {
             KeptPod pod = pods.get(uid);
             if (pod != null) {
                 plain.addAll(files.ofAgent(pod));
             }
         }
-        plain.addAll(files.waiting());
+        plain.addAll(files.waiting(onlyUid));
         for (ArchiveFiles.Plain file : plain) {
             KeptPod pod = pods.get(file.uid());
             long modified = ArchiveFiles.modified(file.path());

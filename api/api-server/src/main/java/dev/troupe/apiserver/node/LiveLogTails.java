@@ -67,7 +67,7 @@ final class LiveLogTails implements LogTails {
         return CompletableFuture.completedFuture(node)
                 .thenCompose(name -> name.equals(self)
                         ? local.searchLogs(search)
-                        : new RemoteLogs(endpoints).open(HttpMethod.GET, target(name, LogSearches.uri(search))));
+                        : new RemoteLogs(endpoints).search(target(name, LogSearches.uri(search))));
     }
 
     @Override

@@ -65,10 +65,12 @@ final class RemoteLog implements Flow.Publisher<ByteBuffer> {
         }
     }
 
-    /** The connection is used for this log only; closing it tells the node to stop. */
+    /** The reset of an unfinished response closes its connection, which tells the node to stop. */
     private void finish() {
         over = true;
-        response.request().connection().close();
+        if (!complete) {
+            response.request().reset();
+        }
     }
 
     private final class Reading implements Flow.Subscription {

@@ -17,11 +17,16 @@ final class RemoteLogs {
         this.endpoints = endpoints;
     }
 
-    /** Streams the log; fails as {@link EndpointRequests#get}. */
+    /** Streams the log; fails as {@link EndpointRequests#request}. */
     CompletionStage<Flow.Publisher<ByteBuffer>> open(HttpMethod method, StreamTarget.Node target) {
         return endpoints
                 .request(method, target, TIMEOUT)
                 .<Flow.Publisher<ByteBuffer>>map(RemoteLog::new)
                 .toCompletionStage();
+    }
+
+    /** As {@link #open}, for a search. Many of these may follow each other. */
+    CompletionStage<Flow.Publisher<ByteBuffer>> search(StreamTarget.Node target) {
+        return endpoints.streamPooled(target, TIMEOUT).toCompletionStage();
     }
 }
