@@ -44,6 +44,9 @@ final class HistoryBenchmark implements Callable<Integer> {
     @Option(names = "--spread", description = "Gives each Deployment a namespace of its own.")
     private boolean spread;
 
+    /** In a rollout the nodes take most of the processors. A command that gets them first stands in for one on another machine. */
+    private static final String WITH_PRIORITY = "chrt --rr 1 ";
+
     /** The best of some rounds. */
     private record Cost(double seconds, double serverSeconds) {}
 
@@ -63,18 +66,16 @@ final class HistoryBenchmark implements Callable<Integer> {
                     cluster.head(), Waiting.secondsSince(begin), cluster.lostNodes());
             Map<String, Cost> large = measure(OF_SHOP, ROUNDS, shell, nodes);
             large.forEach((command, cost) -> printSizes(command, small.getOrDefault(command, cost), cost));
-            measure(spread ? List.of() : List.of("advise -n bulk"), 1, shell, nodes)
+            measure(spread ? List.of() : List.of("advise -n bulk"), ROUNDS, shell, nodes)
                     .forEach(HistoryBenchmark::printCost);
-            measure(OF_ALL, 1, shell, nodes).forEach(HistoryBenchmark::printCost);
+            measure(OF_ALL, 2, shell, nodes).forEach(HistoryBenchmark::printCost);
 
             cluster.beginRollout();
             Map<String, Cost> busy = measure(OF_SHOP, 1, shell, nodes);
+            Map<String, Cost> preferred = measure(WITH_PRIORITY, OF_SHOP, 1, shell, nodes);
             boolean wasBusy = cluster.isRollingOut();
-            busy.forEach((command, cost) -> print(
-                    "history \"%s\" in_rollout_s=%.2f ratio=%.1f",
-                    command,
-                    cost.seconds(),
-                    cost.seconds() / large.getOrDefault(command, cost).seconds()));
+            large.forEach((command, atRest) -> printRollout(
+                    command, atRest, busy.getOrDefault(command, atRest), preferred.getOrDefault(command, atRest)));
             cluster.awaitRollouts();
             print("history rollout_outlasted_questions=%s lost_nodes=%d", wasBusy, cluster.lostNodes());
         }
@@ -83,13 +84,20 @@ final class HistoryBenchmark implements Callable<Integer> {
 
     private static Map<String, Cost> measure(List<String> commands, int rounds, ClusterShell shell, BenchCluster nodes)
             throws IOException {
+        return measure("", commands, rounds, shell, nodes);
+    }
+
+    /** @param prefix a program that starts each command */
+    private static Map<String, Cost> measure(
+            String prefix, List<String> commands, int rounds, ClusterShell shell, BenchCluster nodes)
+            throws IOException {
         Map<String, Cost> costs = new LinkedHashMap<>();
         for (String command : commands) {
             for (int round = 0; round < rounds; round++) {
                 NodeProcesses server = nodes.processes();
                 double cpuBefore = server.cpuMillisWithChildren();
                 long begin = System.nanoTime();
-                shell.run("$troupe " + command + " >/dev/null");
+                shell.run(prefix + "$troupe " + command + " >/dev/null");
                 Cost cost = new Cost(Waiting.secondsSince(begin), (server.cpuMillisWithChildren() - cpuBefore) / 1000);
                 costs.merge(
                         command,
@@ -111,6 +119,16 @@ final class HistoryBenchmark implements Callable<Integer> {
                 small.serverSeconds(),
                 large.serverSeconds(),
                 large.serverSeconds() / small.serverSeconds());
+    }
+
+    private static void printRollout(String command, Cost atRest, Cost busy, Cost preferred) {
+        print(
+                "history \"%s\" in_rollout_s=%.2f ratio=%.1f with_priority_s=%.2f with_priority_ratio=%.1f",
+                command,
+                busy.seconds(),
+                busy.seconds() / atRest.seconds(),
+                preferred.seconds(),
+                preferred.seconds() / atRest.seconds());
     }
 
     private static void printCost(String command, Cost cost) {
