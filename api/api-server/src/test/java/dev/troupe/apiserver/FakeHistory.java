@@ -11,6 +11,7 @@ import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.history.JournalSpace;
 import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.KeyFilter;
+import dev.troupe.protocol.history.ListedEvent;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -117,10 +117,10 @@ public final class FakeHistory implements ClusterHistory {
 
     /** A test may define its states without the events between them, so each of their objects counts as written. */
     @Override
-    public void listStory(long after, long upTo, KeyFilter wanted, ObjIntConsumer<ResourceKey> each) {
+    public void listStory(long after, long upTo, KeyFilter wanted, Consumer<ListedEvent> each) {
         Stream.concat(objects.stream(), states.values().stream().flatMap(List::stream))
                 .filter(object -> wanted.test(object.key()))
-                .forEach(object -> each.accept(object.key(), object.jsonLength()));
+                .forEach(object -> each.accept(new ListedEvent(object.revision(), object.key(), object.jsonLength())));
         ClusterHistory.super.listStory(after, upTo, wanted, each);
     }
 

@@ -79,7 +79,7 @@ final class StateDifference {
             return selected;
         }
         Set<ResourceKey> written = new HashSet<>();
-        history.listStory(after, upTo, selected, (key, _) -> written.add(key));
+        history.listStory(after, upTo, selected, event -> written.add(event.key()));
         return selected.and(written::contains);
     }
 

@@ -46,10 +46,14 @@ public final class RecordingFile {
 
     /** As {@link #read(Path)}, and says how far it has come if that takes long. */
     public static Recording read(Path file, Consumer<String> say) throws IOException {
+        return read(file, new SlowProgress(say, System::nanoTime));
+    }
+
+    static Recording read(Path file, SlowProgress progress) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(file + (Files.exists(file) ? " is not a regular file" : " does not exist"));
         }
-        return new RecordingFile(file, new SlowProgress(say, System::nanoTime)).read();
+        return new RecordingFile(file, progress).read();
     }
 
     private Recording read() throws IOException {

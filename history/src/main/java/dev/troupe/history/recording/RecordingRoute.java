@@ -43,9 +43,15 @@ public final class RecordingRoute implements HistoryRoute {
     private final HistoryParts parts;
     private final LogTails logs;
     private final PastUsages usages;
+    private final long maxRowBytes;
     private final HistoryLimits limits = new HistoryLimits(RECORDINGS_A_USER, RECORDINGS, 0, 0, "");
 
     public RecordingRoute(HistoryParts parts, LogTails logs, PastUsages usages) {
+        this(parts, logs, usages, RowExport.MAX_BYTES);
+    }
+
+    RecordingRoute(HistoryParts parts, LogTails logs, PastUsages usages, long maxRowBytes) {
+        this.maxRowBytes = maxRowBytes;
         this.parts = parts;
         this.logs = logs;
         this.usages = usages;
@@ -68,7 +74,7 @@ public final class RecordingRoute implements HistoryRoute {
         RecordingHeader header = header(query, missing);
         line(out, header.json());
         try {
-            RowExport rows = new RowExport(parts, caller, header, missing::add);
+            RowExport rows = new RowExport(parts, caller, header, maxRowBytes, missing::add);
             rows.write(out);
             new LogExport(parts, logs, caller, header, missing::add).write(rows.pods(), out);
             new UsageExport(parts, usages, caller, header, missing::add).write(rows.keys(), out);

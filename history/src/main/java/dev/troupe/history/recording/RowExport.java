@@ -47,20 +47,22 @@ final class RowExport {
     private static final int MAX_NAMED = 8;
 
     /** The rest of a recording is for the quoting of the rows, the first state, the logs and the usage. */
-    private static final int MAX_MEBIBYTES = 640;
+    static final long MAX_BYTES = 640L << 20;
 
     private final HistoryParts parts;
     private final UserInfo caller;
     private final JournalRange range;
     private final RecordedScope scope;
     private final VisiblePast visible;
+    private final long maxBytes;
     private final Consumer<String> missing;
     private final Set<Long> revisions = new HashSet<>();
     private final Set<ResourceKey> keys = new TreeSet<>();
     private final Map<String, LoggedPod> pods = new LinkedHashMap<>();
 
     /** @param missing receives a sentence for each part that is left out */
-    RowExport(HistoryParts parts, UserInfo caller, RecordingHeader header, Consumer<String> missing) {
+    RowExport(HistoryParts parts, UserInfo caller, RecordingHeader header, long maxBytes, Consumer<String> missing) {
+        this.maxBytes = maxBytes;
         this.parts = parts;
         this.caller = caller;
         this.range = header.revisions();
@@ -103,14 +105,14 @@ final class RowExport {
     /** Adds up the sizes of the rows before it loads any. Only those count that are certain to be written whole. */
     private void refuseTooMuch() {
         KeyFilter certain = scope.keys()
-                .and(key -> scope.containsAlways(key)
-                        && !key.resource().equals(Resources.SECRETS)
-                        && visible.shows(key, range.compacted()));
+                .and(key -> scope.containsAlways(key) && !key.resource().equals(Resources.SECRETS));
         long[] bytes = {0};
-        parts.history().listStory(range.compacted(), range.head(), certain, (_, size) -> {
-            bytes[0] += size;
-            if (bytes[0] > (long) MAX_MEBIBYTES << 20) {
-                throw ApiException.tooLarge("the changes of this period have more than " + MAX_MEBIBYTES
+        parts.history().listStory(range.compacted(), range.head(), certain, event -> {
+            if (visible.shows(event.key(), event.revision())) {
+                bytes[0] += event.bytes();
+            }
+            if (bytes[0] > maxBytes) {
+                throw ApiException.tooLarge("the changes of this period have more than " + (maxBytes >> 20)
                         + " MiB, which is the limit of a recording; choose a shorter period, or fewer namespaces");
             }
         });

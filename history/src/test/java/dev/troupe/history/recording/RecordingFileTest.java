@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.protocol.time.SlowProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +113,17 @@ final class RecordingFileTest {
             file.write(mebibyte);
         }
         return file.toByteArray();
+    }
+
+    @Test
+    void saysHowFarItHasComeIfThatTakesLong() throws IOException {
+        Path file = Files.write(directory.resolve("slow.rec"), recording.packed());
+        AtomicLong nanos = new AtomicLong();
+        List<String> said = new ArrayList<>();
+
+        RecordingFile.read(file, new SlowProgress(said::add, () -> nanos.addAndGet(2_000_000_000)));
+
+        assertThat(said).startsWith("Checking " + file).endsWith("Reading " + file + ": 100%");
     }
 
     @Test

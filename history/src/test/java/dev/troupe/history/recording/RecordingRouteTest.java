@@ -46,6 +46,7 @@ final class RecordingRouteTest {
     private final MemoryFeed feed = new MemoryFeed();
     private final Path directory;
     private UnaryOperator<LogTails> nodes = logs -> logs;
+    private long maxRowBytes = RowExport.MAX_BYTES;
 
     RecordingRouteTest(@TempDir Path directory) {
         this.directory = directory;
@@ -68,7 +69,8 @@ final class RecordingRouteTest {
         HistoryParts parts = new HistoryParts(
                 source.history, authorizer, feed, Kinds.builtIn(), InstantSource.fixed(at(100)), Runnable::run);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new RecordingRoute(parts, nodes.apply(source.logs), source.usage).write(Query.parse(query), caller, out);
+        new RecordingRoute(parts, nodes.apply(source.logs), source.usage, maxRowBytes)
+                .write(Query.parse(query), caller, out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -87,12 +89,13 @@ final class RecordingRouteTest {
                 .toList();
     }
 
-    private void allowBobInShop(long revision, String rules) {
+    private void allowBob(String namespace, long revision, String rules) {
         String group = "rbac.authorization.k8s.io";
-        cluster.row(revision, "roles." + group + "/shop/bob", group + "/v1 Role", "rules: [" + rules + "]");
+        cluster.row(
+                revision, "roles." + group + '/' + namespace + "/bob", group + "/v1 Role", "rules: [" + rules + "]");
         cluster.row(
                 revision + 1,
-                "rolebindings." + group + "/shop/bob",
+                "rolebindings." + group + '/' + namespace + "/bob",
                 group + "/v1 RoleBinding",
                 "roleRef: {kind: Role, name: bob}, subjects: [{kind: User, name: bob}]");
     }
@@ -171,7 +174,7 @@ final class RecordingRouteTest {
 
     @Test
     void hasOnlyWhatTheCallerMayReadAndNamesTheRest() throws IOException {
-        allowBobInShop(4, "{apiGroups: [''], resources: [pods], verbs: [list]}");
+        allowBob("shop", 4, "{apiGroups: [''], resources: [pods], verbs: [list]}");
         cluster.row(25, "configmaps/shop/conf", "v1 ConfigMap", "");
         Cause taint = Reason.TAINT.at(2).noting("private-taint");
         cluster.row(30, "pods/shop/web", "v1 Pod", "spec: {nodeName: a}", yaml("{}"), taint);
@@ -190,7 +193,7 @@ final class RecordingRouteTest {
 
     @Test
     void hasLogsAndUsageForWhoMayReadThem() throws IOException {
-        allowBobInShop(4, "{apiGroups: ['', metrics.k8s.io], resources: [pods, pods/log], verbs: [get, list]}");
+        allowBob("shop", 4, "{apiGroups: ['', metrics.k8s.io], resources: [pods, pods/log], verbs: [get, list]}");
         assertThat(record(BOB, PERIOD + "&namespace=shop")).contains("said at 30", "10000,7030");
     }
 
@@ -203,6 +206,25 @@ final class RecordingRouteTest {
                 .containsOnlyOnce("{\"missing\":\"The logs on node a are missing: it does not answer.\"}")
                 .endsWith("{\"end\":true}\n");
         assertThat(away.searches()).hasValue(1);
+    }
+
+    @Test
+    void refusesTooManyChangesBeforeItSendsOneAndCountsOnlyThoseThatTheCallerMayRead() throws IOException {
+        maxRowBytes = 1 << 20;
+        String large = "data: {a: " + "x".repeat(600_000) + '}';
+        cluster.row(21, "namespaces//late", "v1 Namespace", "");
+        allowBob("late", 22, "{apiGroups: [''], resources: [configmaps], verbs: [list]}");
+        cluster.row(24, "configmaps/shop/foreign", "v1 ConfigMap", large);
+        cluster.row(25, "configmaps/late/first", "v1 ConfigMap", large);
+        assertThat(rows(record(BOB, PERIOD))).containsExactly("25 configmaps/late/first");
+
+        cluster.row(26, "configmaps/late/second", "v1 ConfigMap", large);
+
+        for (UserInfo caller : List.of(ADMIN, BOB)) {
+            String answer = record(caller, PERIOD);
+            assertThat(rows(answer)).isEmpty();
+            assertThat(answer).contains("\"code\":413", "have more than 1 MiB", "choose a shorter period");
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ import dev.troupe.protocol.history.JournalRows;
 import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.KeyFilter;
+import dev.troupe.protocol.history.ListedEvent;
 import dev.troupe.protocol.history.PointInTime;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.history.VerificationError;
@@ -43,7 +44,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /** The cluster's history, read from the journal. */
@@ -196,7 +196,7 @@ public final class JournalHistory implements ClusterHistory {
     }
 
     @Override
-    public void listStory(long after, long upTo, KeyFilter wanted, ObjIntConsumer<ResourceKey> each) {
+    public void listStory(long after, long upTo, KeyFilter wanted, Consumer<ListedEvent> each) {
         reading(snapshot -> {
             index(snapshot).requireChangesAfter(after);
             new Story(snapshot, new RevisionRange(after, upTo, null)).list(wanted, names, each);

@@ -7,6 +7,7 @@ import dev.troupe.persistence.journal.Parts;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.history.KeyFilter;
+import dev.troupe.protocol.history.ListedEvent;
 import dev.troupe.protocol.history.RevisionRange;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
@@ -16,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 
 /** Reads a range of rows of all objects, in order. */
 final class Story {
@@ -52,7 +52,7 @@ final class Story {
     /** Reads the names of the rows first, because most of the time goes into loading and decoding them. */
     void read(KeyFilter wanted, NameIndex index, Consumer<JournalEntry> each) throws SQLException {
         select(wanted, index, heads -> {
-            long[] revisions = heads.stream().mapToLong(Head::revision).toArray();
+            long[] revisions = heads.stream().mapToLong(ListedEvent::revision).toArray();
             if (revisions.length > 0) {
                 snapshot.read(ROWS, List.of(revisions), result -> each.accept(entry(snapshot.row(result))));
             }
@@ -60,16 +60,14 @@ final class Story {
     }
 
     /** See {@link dev.troupe.protocol.history.ClusterHistory#listStory}. */
-    void list(KeyFilter wanted, NameIndex index, ObjIntConsumer<ResourceKey> each) throws SQLException {
-        select(wanted, index, heads -> heads.forEach(head -> each.accept(head.key(), head.bytes())));
+    void list(KeyFilter wanted, NameIndex index, Consumer<ListedEvent> each) throws SQLException {
+        select(wanted, index, heads -> heads.forEach(each));
     }
-
-    private record Head(long revision, ResourceKey key, int bytes) {}
 
     /** Takes the next few of the selected rows. */
     @FunctionalInterface
     private interface Selected {
-        void take(List<Head> heads) throws SQLException;
+        void take(List<ListedEvent> heads) throws SQLException;
     }
 
     /** Scans the part of the range for which the index has no answer, and then follows the index. */
@@ -80,7 +78,8 @@ final class Story {
         long scanned = Math.min(span.upTo(), indexed.map(NameIndex.Rows::after).orElse(span.upTo()));
         long[] last = {span.after()};
         Parts.read(limit -> {
-            List<Head> heads = heads(HEADS_IN_RANGE, List.of(EntrySerializer.IDENTIFIER, last[0], scanned, limit));
+            List<ListedEvent> heads =
+                    heads(HEADS_IN_RANGE, List.of(EntrySerializer.IDENTIFIER, last[0], scanned, limit));
             last[0] = heads.isEmpty() ? scanned : heads.getLast().revision();
             selected.take(only(wanted, heads));
             return heads.size();
@@ -100,16 +99,16 @@ final class Story {
         });
     }
 
-    private List<Head> heads(String sql, List<?> parameters) throws SQLException {
-        List<Head> heads = new ArrayList<>();
+    private List<ListedEvent> heads(String sql, List<?> parameters) throws SQLException {
+        List<ListedEvent> heads = new ArrayList<>();
         snapshot.read(
                 sql,
                 parameters,
-                row -> heads.add(new Head(row.getLong(1), ResourceKey.parse(row.getString(2)), row.getInt(3))));
+                row -> heads.add(new ListedEvent(row.getLong(1), ResourceKey.parse(row.getString(2)), row.getInt(3))));
         return heads;
     }
 
-    private static List<Head> only(KeyFilter wanted, List<Head> heads) {
+    private static List<ListedEvent> only(KeyFilter wanted, List<ListedEvent> heads) {
         return heads.stream().filter(head -> wanted.test(head.key())).toList();
     }
 

@@ -140,7 +140,7 @@ class ITJournalHistory {
         List<String> state = new ArrayList<>();
 
         node.persistence().history().selectedStory(4, 196, shop, entry -> told.add(entry.revision()));
-        node.persistence().history().listStory(4, 196, shop, (_, size) -> sizes.add(size));
+        node.persistence().history().listStory(4, 196, shop, event -> sizes.add(event.bytes()));
         node.persistence().history().selectedState(7, shop, object -> state.add(object.toString()));
 
         assertThat(told)

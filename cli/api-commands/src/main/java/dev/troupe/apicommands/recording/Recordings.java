@@ -83,7 +83,7 @@ public final class Recordings {
         return write(credentials, request, file, new SlowProgress(_ -> {}, System::nanoTime));
     }
 
-    private static Written write(Credentials credentials, Request request, Path file, SlowProgress progress)
+    static Written write(Credentials credentials, Request request, Path file, SlowProgress progress)
             throws IOException {
         checkTarget(file);
         request.namespaces().forEach(RecordingHeader::checkNamespace);

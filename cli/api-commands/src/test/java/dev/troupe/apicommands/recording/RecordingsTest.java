@@ -11,6 +11,7 @@ import dev.troupe.pki.client.Credentials;
 import dev.troupe.protocol.history.JournalRange;
 import dev.troupe.protocol.history.MissingNode;
 import dev.troupe.protocol.history.RecordingHeader;
+import dev.troupe.protocol.time.SlowProgress;
 import dev.troupe.protocol.usage.UsageResolution;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ final class RecordingsTest {
                             Instant.EPOCH,
                             Instant.EPOCH,
                             List.of(),
-                            new JournalRange(0, 0),
+                            new JournalRange(100, 200),
                             UsageResolution.FINE,
                             Optional.empty())
                     .json()
@@ -54,7 +56,20 @@ final class RecordingsTest {
 
     /** @param answers one for each request; one that is not JSON is the text of a refusal with 429 */
     private boolean record(String... answers) throws Exception {
-        Iterator<String> next = List.of(answers).iterator();
+        return serving(List.of(answers), credentials -> Recordings.write(credentials, request(), file, said::add));
+    }
+
+    private Recordings.Request request() {
+        return new Recordings.Request(List.of(), "1h", "now", Optional.of(report), operations);
+    }
+
+    @FunctionalInterface
+    private interface Client<T> {
+        T use(Credentials credentials) throws IOException;
+    }
+
+    private static <T> T serving(List<String> answers, Client<T> client) throws Exception {
+        Iterator<String> next = answers.iterator();
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/troupe/recording", exchange -> {
             String answer = next.next();
@@ -70,9 +85,7 @@ final class RecordingsTest {
                     SSLContext.getDefault(),
                     "",
                     new Credentials.Options("", false, Optional.empty(), List.of()));
-            Optional<JsonNode> verdict = Optional.of(report);
-            return Recordings.write(
-                    credentials, new Recordings.Request(List.of(), "1h", "now", verdict, operations), file, said::add);
+            return client.use(credentials);
         } finally {
             server.stop(0);
         }
@@ -113,6 +126,27 @@ final class RecordingsTest {
 
         assertThat(said).hasSize(2).first().asString().startsWith("Recorded all namespaces");
         assertThat(directory.toFile().list()).containsExactly("run.rec");
+    }
+
+    @Test
+    void saysEveryTwoSecondsHowFarItHasCome() throws Exception {
+        AtomicLong nanos = new AtomicLong();
+        SlowProgress secondForEachLine = new SlowProgress(said::add, () -> nanos.addAndGet(1_000_000_000));
+        String answer = HEADER + """
+            {"ordering":110}
+            {"ordering":125}
+            {"ordering":150}
+            {"ordering":200}
+            {"log":{}}
+            {"end":true}
+            """;
+
+        serving(List.of(answer), credentials -> Recordings.write(credentials, request(), file, secondForEachLine));
+
+        assertThat(said)
+                .containsExactly(
+                        "Recording the changes: 25%",
+                        "Recording the changes: 100%", "Recording the logs and the usage");
     }
 
     @Test

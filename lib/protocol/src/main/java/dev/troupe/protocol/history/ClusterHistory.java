@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -83,17 +82,14 @@ public interface ClusterHistory {
         });
     }
 
-    /**
-     * Lists the events that {@link #selectedStory} would return, without loading them.
-     *
-     * @param each receives the key of an event's object, and the event's size in bytes
-     */
-    default void listStory(long after, long upTo, KeyFilter wanted, ObjIntConsumer<ResourceKey> each) {
+    /** Lists the events that {@link #selectedStory} would return, without loading them. */
+    default void listStory(long after, long upTo, KeyFilter wanted, Consumer<ListedEvent> each) {
         selectedStory(
                 after,
                 upTo,
                 wanted,
-                entry -> each.accept(entry.key(), entry.object().jsonLength()));
+                entry -> each.accept(new ListedEvent(
+                        entry.revision(), entry.key(), entry.object().jsonLength())));
     }
 
     /** Lets a reader look up single rows, until it returns. */
