@@ -38,18 +38,34 @@ public final class WorkloadStates {
     /** @param ended the uids of deleted pods and the ids of killed containers, which do not count even if a status shows them */
     public static WorkloadStates read(Lists api, String namespace, Collection<String> ended)
             throws InterruptedException {
-        String scope = namespace.isEmpty() ? "/" : "/namespaces/" + namespace + '/';
+        WorkloadStates states = read(api, namespace, WorkloadReadiness.KINDS, ended);
+        JsonNode jobs = api.read("/apis/batch/v1" + scope(namespace) + "jobs");
+        jobs.path("items").forEach(job -> states.jobs.add(JobState.of(job)));
+        return states;
+    }
+
+    /** Reads only what {@link #shortage(WorkloadName)} needs for the workloads of one kind. */
+    static WorkloadStates readKind(Lists api, String namespace, String kind) throws InterruptedException {
+        List<String> kinds = kind.equals("Deployment") ? List.of("ReplicaSet", kind) : List.of(kind);
+        return read(api, namespace, kinds, List.of());
+    }
+
+    private static WorkloadStates read(Lists api, String namespace, List<String> kinds, Collection<String> ended)
+            throws InterruptedException {
         // Pods come first, so that the owner of each is in the later lists.
-        JsonNode pods = api.read("/api/v1" + scope + "pods");
+        JsonNode pods = api.read("/api/v1" + scope(namespace) + "pods");
         WorkloadStates states = new WorkloadStates();
-        for (String kind : WorkloadReadiness.KINDS) {
+        for (String kind : kinds) {
             String group = kind.equals("ReplicationController") ? "/api/v1" : "/apis/apps/v1";
-            JsonNode list = api.read(group + scope + kind.toLowerCase(Locale.ROOT) + 's');
+            JsonNode list = api.read(group + scope(namespace) + kind.toLowerCase(Locale.ROOT) + 's');
             list.path("items").forEach(object -> states.addObject(kind, object));
         }
-        api.read("/apis/batch/v1" + scope + "jobs").path("items").forEach(job -> states.jobs.add(JobState.of(job)));
         pods.path("items").forEach(pod -> states.addPod(pod, ended));
         return states;
+    }
+
+    private static String scope(String namespace) {
+        return namespace.isEmpty() ? "/" : "/namespaces/" + namespace + '/';
     }
 
     private void addObject(String kind, JsonNode object) {

@@ -57,7 +57,7 @@ public final class Connection implements AutoCloseable {
                 .connectTimeout(CONNECT_TIMEOUT)
                 .responseTimeout(RESPONSE_TIMEOUT)
                 .accept(RestRequest.JSON)
-                .virtualThreads()
+                .singleThread()
                 .build();
     }
 

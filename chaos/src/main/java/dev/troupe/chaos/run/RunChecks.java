@@ -7,9 +7,9 @@ import dev.troupe.chaos.check.CheckResult;
 import dev.troupe.chaos.check.CheckWatch;
 import dev.troupe.chaos.check.Observation;
 import dev.troupe.chaos.check.Probe;
+import dev.troupe.chaos.check.ReadinessProbes;
 import dev.troupe.chaos.check.UserCommands;
 import dev.troupe.chaos.check.WorkloadName;
-import dev.troupe.chaos.check.WorkloadStates;
 import dev.troupe.chaos.cluster.ClusterUnderChaos;
 import dev.troupe.chaos.load.Connection;
 import dev.troupe.chaos.url.ClusterAddresses;
@@ -17,6 +17,7 @@ import dev.troupe.chaos.url.UrlProbes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +39,16 @@ final class RunChecks implements AutoCloseable {
     private final RunProgress progress;
     private final UserCommands commands;
     private final Map<ChaosCheck, Probe> probes = new LinkedHashMap<>();
+    private final Map<ReadinessGroup, ReadinessProbes> readiness = new HashMap<>();
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
     private final List<CheckWatch> watches = new CopyOnWriteArrayList<>();
     private volatile Supplier<List<String>> brokenNodes = List::of;
     private final FaultSpans faults = new FaultSpans();
     private final RunDataChecks data;
     private @Nullable UrlProbes urls;
+
+    /** The checks that can share their requests. */
+    private record ReadinessGroup(String namespace, String kind, Duration timeout) {}
 
     RunChecks(ChaosTarget target, UserCommands commands, RunProgress progress) {
         this.target = target;
@@ -95,11 +100,14 @@ final class RunChecks implements AutoCloseable {
     }
 
     private Probe readiness(WorkloadName workload, Duration timeout) {
+        ReadinessGroup group = new ReadinessGroup(workload.namespace(), workload.kind(), timeout);
+        return readiness.computeIfAbsent(group, this::readiness).of(workload.name());
+    }
+
+    private ReadinessProbes readiness(ReadinessGroup group) {
         Connection connection = connect();
-        return () -> WorkloadStates.read(path -> connection.read(path, timeout), workload.namespace())
-                .shortage(workload)
-                .map(Observation::fails)
-                .orElse(Observation.HOLDS);
+        return new ReadinessProbes(
+                path -> connection.read(path, group.timeout()), group.namespace(), group.kind(), progress.clock());
     }
 
     private UrlProbes urls() throws InterruptedException {

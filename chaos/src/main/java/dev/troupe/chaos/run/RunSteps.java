@@ -144,8 +144,10 @@ final class RunSteps {
     private void perform(FaultScheduler run, RunSpans spans, ChaosClients clients, int seed)
             throws InterruptedException {
         checks.start(spans, () -> affectedNodes(run.active()));
-        try (Repeater _ = new Repeater(progress.clock(), REPORT_EVERY, () -> progress.say(state(run)));
-                Repeater _ = new Repeater(progress.clock(), RunWorkloads.SAMPLE_EVERY, workloads::sample)) {
+        try (Connection samples = cluster.connect();
+                Repeater _ = new Repeater(progress.clock(), REPORT_EVERY, () -> progress.say(state(run)));
+                Repeater _ =
+                        new Repeater(progress.clock(), RunWorkloads.SAMPLE_EVERY, () -> workloads.sample(samples))) {
             run.run(scenario.faults());
             if (scenario.random().isPresent() && !progress.isStopped()) {
                 draw(scenario.random().get(), seed, run, spans);

@@ -40,20 +40,22 @@ final class RunWorkloads {
         this.progress = progress;
     }
 
-    private WorkloadStates read() throws InterruptedException {
-        try (Connection connection = cluster.connect()) {
-            return WorkloadStates.read(connection::read, "");
-        }
+    private static WorkloadStates read(Connection connection) throws InterruptedException {
+        return WorkloadStates.read(connection::read, "");
     }
 
     /** Gives the pods that are starting a moment, so that they are watched too. */
     void awaitStart() throws InterruptedException {
-        progress.awaitNone(PATIENCE_AT_START, () -> read().anyShortage());
+        try (Connection connection = cluster.connect()) {
+            progress.awaitNone(PATIENCE_AT_START, () -> read(connection).anyShortage());
+        }
     }
 
     /** Takes the state to which the workloads must return. */
     void beforeFirstFault() throws InterruptedException {
-        losses = new WorkloadLosses(read());
+        try (Connection connection = cluster.connect()) {
+            losses = new WorkloadLosses(read(connection));
+        }
         notWatched().forEach(workload -> progress.say("not watched: " + workload));
     }
 
@@ -69,12 +71,12 @@ final class RunWorkloads {
     }
 
     /** Looks at the Jobs once, if the API answers. */
-    void sample() throws InterruptedException {
+    void sample(Connection connection) throws InterruptedException {
         WorkloadLosses known = losses;
         if (known == null) {
             return;
         }
-        try (Connection connection = cluster.connect()) {
+        try {
             known.in(WorkloadStates.read(path -> connection.read(path, SAMPLE_TIMEOUT), ""));
             known.destroyed().values().forEach(problem -> destroyedAt.putIfAbsent(problem, progress.now()));
         } catch (IllegalStateException _) {
@@ -93,10 +95,17 @@ final class RunWorkloads {
         if (known == null || progress.isStopped()) {
             return Map.of();
         }
+        try (Connection connection = cluster.connect()) {
+            return awaitRecovery(known, connection);
+        }
+    }
+
+    private Map<WorkloadName, String> awaitRecovery(WorkloadLosses known, Connection connection)
+            throws InterruptedException {
         WorkloadRecovery recovery = new WorkloadRecovery(known);
         Map<WorkloadName, String> pending = new LinkedHashMap<>();
         progress.awaitNone(progress.recovery().plus(WorkloadRecovery.STEADY), () -> {
-            WorkloadStates states = read();
+            WorkloadStates states = read(connection);
             pending.clear();
             pending.putAll(recovery.pending(states, progress.now()));
             Map<WorkloadName, String> destroyed = known.destroyed();
