@@ -57,6 +57,11 @@ public final class CommandRunner {
             System.setErr(new TerminalStream(System.err));
         }
         prepareNetwork();
+        if (table.asksCluster(name)) {
+            TlsWarmUp.start();
+        }
+        // picocli would search for Groovy, and a search for a missing class opens all jars.
+        System.setProperty("picocli.disable.closures", "true");
         return commandLine(table, name);
     }
 
@@ -73,7 +78,9 @@ public final class CommandRunner {
     /** @param name if it is a command, only that one is known, because reading the options of all would delay each start */
     public static CommandLine commandLine(CommandTable table, String name) {
         CommandLine commands = new CommandLine(new Root());
-        CommandSpec root = commands.getCommandSpec().version("troupe " + TroupeVersion.TEXT);
+        // The search for the version's file opens most jars, so it waits until somebody asks.
+        CommandSpec root =
+                commands.getCommandSpec().versionProvider(() -> new String[] {"troupe " + TroupeVersion.TEXT});
         if (!name.equals("--version")) {
             table.find(name).ifPresentOrElse(command -> table.attach(command, root), () -> table.attachAll(root));
         }

@@ -51,6 +51,14 @@ public final class CommandTable {
                 .findFirst();
     }
 
+    /** Whether it is one of the commands that inspect a cluster or its past. */
+    boolean asksCluster(String name) {
+        return find(name)
+                .map(commands::get)
+                .filter(topic -> topic == Topic.INSPECT || topic == Topic.HISTORY)
+                .isPresent();
+    }
+
     private static String name(Class<?> command) {
         return command.getAnnotation(Command.class).name();
     }

@@ -3,6 +3,7 @@ package dev.troupe.cli.aotcache;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import dev.troupe.apicommands.ClientMain;
 import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.apicommands.CommandTable;
 import dev.troupe.apicommands.access.ClusterDirectory;
@@ -25,16 +26,19 @@ import dev.troupe.pki.client.RestClient;
 import dev.troupe.testhost.TestHost;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code troupe train-client DIR URL}: does a little of what commands do, and changes only files in the folder. Commands have a
+ * {@code troupe train-client DIR URL}: runs the small commands against the training node, and a little of the others. Commands have a
  * cache of their own, because a JVM loads all classes of its cache before it begins.
  */
 @Command(name = "train-client", hidden = true, description = "Uses a node as commands do; train-run calls this.")
@@ -48,6 +52,17 @@ public final class TrainClientCommand implements Callable<Integer> {
             Preflight.class,
             TestHost.class,
             EmbeddedPostgres.class);
+
+    /** People type these many times in a row. The cache has the lambdas and the library classes only of code that has run. */
+    private static final List<String> QUESTIONS = List.of(
+            "status",
+            "why deploy/asked",
+            "history deploy/asked",
+            "blame deploy/asked",
+            "undo deploy/asked --dry-run",
+            "diff 1 -n default --kind deploy",
+            "logs deploy/asked",
+            "advise deploy/asked");
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The directory of the training run.")
     private Path directory = Path.of("train");
@@ -68,9 +83,28 @@ public final class TrainClientCommand implements Callable<Integer> {
         Subprocess.output("true");
         writeFiles(directory.resolve("client"));
         Pki identities = Pki.open(directory.resolve("pki"), List.of(), List.of(), Instant.now());
-        new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, 1).objects();
+        TrainingWorkload workload = new TrainingWorkload(server, identities, HttpClient.Version.HTTP_1_1, 1);
+        workload.objects();
+        Path kubeconfig = directory.resolve("kubeconfig");
+        Kubeconfig.write(kubeconfig, "train", server, identities);
+        workload.withScaledDeployment(() -> ask(kubeconfig));
+        run("status", "--dir", directory.resolve("client").toString());
         TrainingClasses.loadOwn(PACKAGES);
         return 0;
+    }
+
+    private static void ask(Path kubeconfig) {
+        for (String question : QUESTIONS) {
+            run(Stream.concat(Stream.of(question.split(" ")), Stream.of("--kubeconfig=" + kubeconfig))
+                    .toArray(String[]::new));
+        }
+    }
+
+    /** A wrong option fails the training. A failed request does not, because it only leaves some classes out of the cache. */
+    private static void run(String... arguments) {
+        CommandLine commands = CommandRunner.prepare(ClientMain.addTo(new CommandTable()), arguments);
+        commands.parseArgs(arguments);
+        commands.execute(arguments);
     }
 
     /** As for a new local cluster. */
@@ -85,7 +119,7 @@ public final class TrainClientCommand implements Callable<Integer> {
         JsonMapper mapper = new JsonMapper();
         String state = mapper.writeValueAsString(
                 new ClusterState("", "", true, "", "", List.of(node), LocalNetwork.USUAL, false));
-        mapper.readValue(state, ClusterState.class);
+        Files.writeString(ClusterDirectory.of(folder).state(), state);
         ConfigValueFactory.fromMap(Map.of("state", List.of(state))).render();
     }
 }

@@ -28,6 +28,7 @@ final class TrainingWorkload {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String PODS = "/api/v1/namespaces/default/pods";
+    private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
     private static final String POD = """
             {"apiVersion":"v1","kind":"Pod","metadata":{"name":"pod-%d","labels":{"app":"a"}},\
             "spec":{"containers":[{"name":"c","image":"busybox:1.37","command":["sleep","3600"],\
@@ -43,8 +44,8 @@ final class TrainingWorkload {
     private static final String MAP = """
             {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"map-%d"},"data":{"k":"%s"}}""";
     private static final String DEPLOYMENT = """
-            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},"spec":{"replicas":3,\
-            "selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},\
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"%1$s"},"spec":{"replicas":3,\
+            "selector":{"matchLabels":{"app":"%1$s"}},"template":{"metadata":{"labels":{"app":"%1$s"}},\
             "spec":{"containers":[{"name":"c","image":"nginx:1.14.2"}]}}}}""";
 
     private static final String NAMESPACE = """
@@ -86,7 +87,7 @@ final class TrainingWorkload {
 
     /** Work for the controllers, the scheduler and the agent. */
     void pods() {
-        send("POST", "/apis/apps/v1/namespaces/default/deployments", DEPLOYMENT, "application/json");
+        send("POST", DEPLOYMENTS, DEPLOYMENT.formatted("web"), "application/json");
         for (int i = 0; i < CLIENTS; i++) {
             send("POST", PODS, POD.formatted(i), "application/json");
         }
@@ -94,7 +95,15 @@ final class TrainingWorkload {
         for (int i = 0; i < CLIENTS; i++) {
             send("DELETE", PODS + "/pod-" + i, "", "");
         }
-        send("DELETE", "/apis/apps/v1/namespaces/default/deployments/web", "", "");
+        send("DELETE", DEPLOYMENTS + "/web", "", "");
+    }
+
+    /** Runs commands while the Deployment {@code asked} exists, with a change that they can explain and undo. */
+    void withScaledDeployment(Runnable commands) {
+        send("POST", DEPLOYMENTS, DEPLOYMENT.formatted("asked"), "application/json");
+        send("PATCH", DEPLOYMENTS + "/asked", "{\"spec\":{\"replicas\":2}}", "application/merge-patch+json");
+        commands.run();
+        send("DELETE", DEPLOYMENTS + "/asked", "", "");
     }
 
     /** What each test of an operator does. */

@@ -1,7 +1,7 @@
 package dev.troupe.apicommands.access;
 
-import dev.troupe.pki.client.Credentials;
 import dev.troupe.pki.client.FirstAnswer;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.BackupReport;
 import java.net.URI;
 import java.time.Instant;
@@ -21,8 +21,8 @@ public final class BackupStatus {
     private BackupStatus() {}
 
     /** The reports of the first server that gives them; empty if none does, as to a user without the right. */
-    public static Optional<SortedMap<String, BackupReport>> of(Credentials credentials, List<URI> servers) {
-        return FirstAnswer.get(credentials, servers, PATH).map(list -> BackupReport.all(list.at("/items/0")));
+    public static Optional<SortedMap<String, BackupReport>> of(RestClient api, List<URI> servers) {
+        return FirstAnswer.get(api, servers, PATH).map(list -> BackupReport.all(list.at("/items/0")));
     }
 
     /** @param nodes the states of all nodes by their names */

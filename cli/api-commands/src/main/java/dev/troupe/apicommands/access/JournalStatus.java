@@ -3,6 +3,7 @@ package dev.troupe.apicommands.access;
 import dev.troupe.api.Json;
 import dev.troupe.pki.client.Credentials;
 import dev.troupe.pki.client.FirstAnswer;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.JournalMembers;
 import java.net.URI;
 import java.util.ArrayList;
@@ -13,9 +14,16 @@ import java.util.Optional;
 public final class JournalStatus {
     private JournalStatus() {}
 
-    /** Asks one server after the other until one answers. Empty if none does, or if the journal is not replicated. */
+    /** As {@link #of(RestClient, List)}, with a client for this question alone. */
     public static Optional<JournalMembers> of(Credentials credentials, List<URI> servers) {
-        return FirstAnswer.get(credentials, servers, "/troupe/members")
+        try (RestClient api = FirstAnswer.client(credentials)) {
+            return of(api, servers);
+        }
+    }
+
+    /** Asks one server after the other until one answers. Empty if none does, or if the journal is not replicated. */
+    public static Optional<JournalMembers> of(RestClient api, List<URI> servers) {
+        return FirstAnswer.get(api, servers, "/troupe/members")
                 .filter(body -> !body.isEmpty())
                 .map(body -> Json.as(body, JournalMembers.class));
     }

@@ -4,15 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.view.NodeView;
-import dev.troupe.pki.client.Credentials;
+import dev.troupe.pki.client.FirstAnswer;
 import dev.troupe.pki.client.RestClient;
-import dev.troupe.pki.client.RestResponse;
 import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,24 +35,13 @@ public record NodeConditions(
         boolean known) {
     public static final String READY = "ready";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String NODES = "/api/v1/nodes";
 
     /** Asks one server after the other until one answers. */
-    public static NodeConditions of(Credentials credentials, List<URI> servers) {
-        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
-            for (URI server : servers) {
-                try {
-                    RestResponse answer = api.at(server).get(NODES).send();
-                    if (answer.ok()) {
-                        return read(answer.body());
-                    }
-                } catch (IOException | UncheckedIOException e) {
-                    // Try the next one.
-                }
-            }
-        }
-        return new NodeConditions(Map.of(), Map.of(), Map.of(), List.of(), null, false);
+    public static NodeConditions of(RestClient api, List<URI> servers) {
+        return FirstAnswer.get(api, servers, NODES)
+                .map(NodeConditions::read)
+                .orElse(new NodeConditions(Map.of(), Map.of(), Map.of(), List.of(), null, false));
     }
 
     /** Reads a list of nodes. */

@@ -2,11 +2,11 @@ package dev.troupe.apicommands.access;
 
 import dev.troupe.api.Failures;
 import dev.troupe.pki.client.Credentials;
+import dev.troupe.pki.client.FirstAnswer;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.node.KubernetesChecks;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,13 +18,19 @@ import java.util.List;
  * @param trouble why the node has not answered; empty if it has
  */
 public record Readiness(List<String> ok, List<String> failing, String trouble) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final String OK = "[+]";
     private static final String FAILING = "[-]";
 
-    /** Asks the node whose API is served at {@code server}, as the administrator. */
+    /** As {@link #of(RestClient, URI)}, with a client for this question alone. */
     public static Readiness of(Credentials credentials, URI server) {
-        try (RestClient api = credentials.client().timeout(TIMEOUT).build()) {
+        try (RestClient api = FirstAnswer.client(credentials)) {
+            return of(api, server);
+        }
+    }
+
+    /** Asks the node whose API is served at {@code server}, as the administrator. */
+    public static Readiness of(RestClient api, URI server) {
+        try {
             return read(api.at(server).get("/readyz?verbose").send().text());
         } catch (IOException e) {
             return new Readiness(

@@ -5,6 +5,8 @@ import dev.troupe.api.Json;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.history.SpaceStatus;
 import dev.troupe.pki.client.Credentials;
+import dev.troupe.pki.client.FirstAnswer;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.CompactionStatus;
 import dev.troupe.protocol.history.SpaceReport;
 import java.io.IOException;
@@ -34,9 +36,10 @@ public final class HistoryStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Credentials credentials = cluster.after(history.cluster()).credentials();
-        try (HistoryClient client = new HistoryClient(credentials)) {
+        try (HistoryClient client = new HistoryClient(credentials);
+                RestClient api = FirstAnswer.client(credentials)) {
             ObjectNode status = (ObjectNode) client.document("GET", "compaction", Map.of());
-            SpaceReport space = SpaceStatus.of(credentials, List.of(credentials.server()));
+            SpaceReport space = SpaceStatus.of(api, List.of(credentials.server()));
             if (space != null) {
                 status.set("space", Json.toTree(space));
             }

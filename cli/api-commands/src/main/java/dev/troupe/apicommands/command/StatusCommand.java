@@ -13,6 +13,7 @@ import dev.troupe.apicommands.access.Readiness;
 import dev.troupe.apicommands.history.SpaceStatus;
 import dev.troupe.apicommands.volume.CopyStatus;
 import dev.troupe.pki.client.Credentials;
+import dev.troupe.pki.client.FirstAnswer;
 import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.BackupReport;
 import dev.troupe.protocol.history.JournalMembers;
@@ -21,7 +22,6 @@ import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.node.OldestRelease;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,38 +119,47 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Optional<ClusterDirectory> local = selected.local(machine.layout());
         if (local.isPresent()) {
-            return ofLocalCluster(local.get());
+            try (RestClient client =
+                    FirstAnswer.client(Credentials.read(local.get().kubeconfig()))) {
+                return ofLocalCluster(local.get(), client);
+            }
         }
         ClusterSearch search = selected.search(machine.layout());
         if (search.files().isEmpty() && !selected.namesKubeconfig()) {
             System.err.println("there is no cluster in " + selected.directory().root());
             return NOT_RUNNING;
         }
-        return throughApi(search.find());
+        ClusterSearch.Found cluster = search.find();
+        Credentials credentials = cluster.credentials();
+        try (RestClient client = FirstAnswer.client(credentials)) {
+            return throughApi(
+                    new Api(
+                            credentials.server().toString(),
+                            cluster.kubeconfig().toString()),
+                    client);
+        }
     }
 
-    private int ofLocalCluster(ClusterDirectory directory) throws IOException {
+    private int ofLocalCluster(ClusterDirectory directory, RestClient client) throws IOException {
         ThisMachine.Description cluster = ThisMachine.get().describe(directory);
-        Path kubeconfig = directory.kubeconfig();
-        Credentials credentials = Credentials.read(kubeconfig);
         Map<String, Readiness> parts = new ConcurrentHashMap<>();
         cluster.nodes().parallelStream()
                 .filter(StatusCommand::serves)
-                .forEach(node -> parts.put(node.name(), Readiness.of(credentials, server(node))));
-        NodeConditions conditions = NodeConditions.of(credentials, answering(cluster.nodes(), parts));
+                .forEach(node -> parts.put(node.name(), Readiness.of(client, server(node))));
+        NodeConditions conditions = NodeConditions.of(client, answering(cluster.nodes(), parts));
         List<NodeParts> nodes = nodes(cluster.nodes(), parts, conditions);
-        Api api = new Api(cluster.server().toString(), kubeconfig.toString());
+        Api api = new Api(cluster.server().toString(), directory.kubeconfig().toString());
         List<URI> servers = answering(nodes.stream().map(NodeParts::node).toList(), parts);
-        JournalMembers journal = JournalStatus.of(credentials, servers).orElse(null);
+        JournalMembers journal = JournalStatus.of(client, servers).orElse(null);
         Database database = new Database(cluster.database());
         print(new Status(
                 nodes,
                 api,
                 database,
                 journal,
-                BackupStatus.of(credentials, servers).orElse(null),
-                SpaceStatus.of(credentials, servers),
-                CopyStatus.of(credentials, servers),
+                BackupStatus.of(client, servers).orElse(null),
+                SpaceStatus.of(client, servers),
+                CopyStatus.of(client, servers),
                 conditions.retired()));
         return nodes.stream().allMatch(NodeParts::isWell) ? 0 : NOT_RUNNING;
     }
@@ -258,19 +267,15 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** A cluster of machines: reported by the control node that answers at its endpoint. */
-    private int throughApi(ClusterSearch.Found cluster) throws IOException {
-        Credentials credentials = cluster.credentials();
-        URI server;
-        try (RestClient any = credentials.client().build()) {
-            server = any.server();
-        }
-        Readiness readiness = Readiness.of(credentials, server);
+    private int throughApi(Api api, RestClient client) throws IOException {
+        URI server = client.server();
+        Readiness readiness = Readiness.of(client, server);
         // Without a majority no node has the shared address.
         List<URI> servers = new ArrayList<>(List.of(server));
         if (selected.isOf(machine.layout())) {
             ThisMachine.get().apiServer(machine.layout()).ifPresent(servers::add);
         }
-        NodeConditions conditions = NodeConditions.of(credentials, List.of(server));
+        NodeConditions conditions = NodeConditions.of(client, List.of(server));
         List<MachineParts> nodes = conditions.byName().keySet().stream()
                 .map(name -> new MachineParts(
                         new Machine(name),
@@ -280,13 +285,13 @@ public final class StatusCommand implements Callable<Integer> {
                 .toList();
         MachinesStatus status = new MachinesStatus(
                 nodes,
-                new Api(credentials.server().toString(), cluster.kubeconfig().toString()),
+                api,
                 conditions.clusterVersion(),
                 readiness,
-                JournalStatus.of(credentials, servers).orElse(null),
-                BackupStatus.of(credentials, servers).orElse(null),
-                SpaceStatus.of(credentials, servers),
-                CopyStatus.of(credentials, servers),
+                JournalStatus.of(client, servers).orElse(null),
+                BackupStatus.of(client, servers).orElse(null),
+                SpaceStatus.of(client, servers),
+                CopyStatus.of(client, servers),
                 conditions.retired());
         if (format.equals("json")) {
             printJson(status);

@@ -3,8 +3,8 @@ package dev.troupe.apicommands.history;
 import static dev.troupe.protocol.history.SpaceReport.mebibytes;
 
 import dev.troupe.api.Json;
-import dev.troupe.pki.client.Credentials;
 import dev.troupe.pki.client.FirstAnswer;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.history.SpaceReport;
 import java.net.URI;
 import java.util.ArrayList;
@@ -16,8 +16,8 @@ public final class SpaceStatus {
     private SpaceStatus() {}
 
     /** Null if no node answers. */
-    public static @Nullable SpaceReport of(Credentials credentials, List<URI> servers) {
-        return FirstAnswer.get(credentials, servers, "/troupe/space")
+    public static @Nullable SpaceReport of(RestClient api, List<URI> servers) {
+        return FirstAnswer.get(api, servers, "/troupe/space")
                 .map(report -> Json.mapper().convertValue(report, SpaceReport.class))
                 .orElse(null);
     }

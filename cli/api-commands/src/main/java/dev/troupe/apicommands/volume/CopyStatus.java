@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.apicommands.access.Ages;
 import dev.troupe.host.terminal.TerminalText;
-import dev.troupe.pki.client.Credentials;
 import dev.troupe.pki.client.FirstAnswer;
+import dev.troupe.pki.client.RestClient;
 import dev.troupe.protocol.volume.copy.PoolTrouble;
 import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeCopy.Purpose;
@@ -22,11 +22,11 @@ public final class CopyStatus {
     private CopyStatus() {}
 
     /** A sentence for each, the pools first. There are none if no server lists the objects, as for a user without the right. */
-    public static List<String> of(Credentials credentials, List<URI> servers) {
+    public static List<String> of(RestClient api, List<URI> servers) {
         List<String> troubles = new ArrayList<>();
-        FirstAnswer.get(credentials, servers, "/api/v1/nodes?resourceVersion=0")
+        FirstAnswer.get(api, servers, "/api/v1/nodes?resourceVersion=0")
                 .ifPresent(nodes -> troubles.addAll(ofPools(nodes)));
-        troubles.addAll(ofCopies(credentials, servers));
+        troubles.addAll(ofCopies(api, servers));
         return troubles;
     }
 
@@ -40,8 +40,8 @@ public final class CopyStatus {
         return troubles;
     }
 
-    private static List<String> ofCopies(Credentials credentials, List<URI> servers) {
-        return FirstAnswer.get(credentials, servers, VolumeClient.COPIES + "?resourceVersion=0").stream()
+    private static List<String> ofCopies(RestClient api, List<URI> servers) {
+        return FirstAnswer.get(api, servers, VolumeClient.COPIES + "?resourceVersion=0").stream()
                 .flatMap(list -> list.path("items").valueStream())
                 .flatMap(copy -> trouble(new VolumeCopy(copy), Instant.now()).stream())
                 .sorted()
