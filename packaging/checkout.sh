@@ -81,7 +81,9 @@ is_built() {
   local built=$root/$1/target/built
   [ "${TROUPE_BUILD:-}" != no ] || return 0
   [ -f "$built" ] || return 1
-  [ -z "$(find "$root" \( -name target -o -name .git -o -name node_modules \) -prune -o \( -name '*.java' -o -name pom.xml -o -path '*/src/main/*' \) -type f -newer "$built" -print -quit)" ]
+  # Each command waits for this search, so it skips the tests, and compares the names of only the newer files.
+  [ -z "$(LC_ALL=C find "$root" -type d \( -name target -o -name .git -o -name node_modules -o -name test -path '*/src/test' \) -prune \
+    -o -type f -newer "$built" -a \( -name '*.java' -o -name pom.xml -o -path '*/src/main/*' \) -print -quit)" ]
 }
 
 # build [MODULE]: builds the program, and a further module.
@@ -165,6 +167,7 @@ run_benchmark() {
   [ "${1:-}" != power-cuts ] || require "$power_cut_programs" install_without_services
   [ "${1:-}" != compare ] || require 'haproxy haproxy haproxy' install_without_services
   [ "${1:-}" != crowd ] || require 'curl curl curl'
+  case "${1:-}" in commands | chaos-cost) require "$image_programs" ;; esac
   [ "${1:-}" != dns ] || require 'dnsperf dnsperf dnsperf
 dnsmasq dnsmasq-base dnsmasq'
   [ "${1:-}" != ingress ] || require 'nginx nginx nginx

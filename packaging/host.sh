@@ -203,7 +203,7 @@ find_jdk() {
   local home
   for home in "${JAVA_HOME:-}" "${JDK_25:-}" ${TROUPE_JDKS-/usr/lib/jvm/* /opt/java/* /opt/jdk*} \
     "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/* "$tools"/jdk-*; do
-    if [ -x "$home/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${jdk_wanted}[.\"]" "$home/release"; then
+    if [[ -x $home/bin/javac && -r $home/release && $'\n'$(<"$home/release") == *$'\n'JAVA_VERSION=\"${jdk_wanted}[.\"]* ]]; then
       JAVA_HOME=$(readlink -f "$home")
       export JAVA_HOME
       return
