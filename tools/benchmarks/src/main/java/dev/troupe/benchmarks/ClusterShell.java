@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs and times the commands that a user would type, in a temporary directory. They know {@code $kubectl} and {@code $troupe}. */
 final class ClusterShell implements AutoCloseable {
@@ -23,6 +24,10 @@ final class ClusterShell implements AutoCloseable {
              "metadata": {"name": "%s", "annotations": {"local.troupe.dev/backup": "off"}},
              "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "%dM"}}}}
             END""";
+
+    private static final String TIMED = """
+            TIMEFORMAT='%%R %%U %%S'
+            { time %s >output 2>&1; } 2>&1 || { tail -n 20 output >&2; exit 1; }""";
 
     private final Path directory;
     private final Map<String, String> variables = new HashMap<>();
@@ -56,6 +61,17 @@ final class ClusterShell implements AutoCloseable {
             throw new IOException(script + " failed: " + result.said());
         }
         return result.output().strip();
+    }
+
+    /** @param cpu of the command's process, and of the children for which it has waited */
+    record Times(Duration elapsed, Duration cpu) {}
+
+    /** Measures a command, whose output is only shown if it fails. */
+    Times time(String command) throws IOException {
+        List<Duration> times = Stream.of(run(TIMED.formatted(command)).split(" "))
+                .map(seconds -> Duration.parse("PT" + seconds + "S"))
+                .toList();
+        return new Times(times.get(0), times.get(1).plus(times.get(2)));
     }
 
     /** Runs a script that moves the file once, and returns its megabytes per second. */
