@@ -30,7 +30,10 @@ enum Metric {
     HEAP_OPTION("heapOption", point -> present(point, Measure.HEAP_OPTION_BYTES)),
     METASPACE("metaspace", point -> present(point, Measure.METASPACE_BYTES)),
     THREADS("threads", point -> present(point, Measure.JVM_THREADS)),
-    GC("gc", point -> point.get(Measure.JVM_THREADS) == 0 ? Double.NaN : point.rate(Measure.GC_MICROS) / 1e6);
+    GC("gc", point -> point.get(Measure.JVM_THREADS) == 0 ? Double.NaN : point.rate(Measure.GC_MICROS) / 1e6),
+    FLUSHES("flushes", point -> point.rate(Measure.FLUSHES)),
+    FLUSHING("flushing", point -> point.rate(Measure.FLUSH_MILLIS) / 1e3),
+    FLUSHES_MEASURED("flushesMeasured", point -> present(point, Measure.MILLIS) / 1e3);
 
     final String text;
 
@@ -51,19 +54,21 @@ enum Metric {
     }
 
     boolean isOf(UsageSource.Type type) {
+        boolean isOfClaim = this == VOLUME || this == FLUSHES || this == FLUSHING || this == FLUSHES_MEASURED;
         return switch (type) {
-            case CONTAINER -> this != VOLUME && this != REQUESTS && this != ERRORS;
-            case CLAIM -> this == VOLUME;
+            case CONTAINER -> !isOfClaim && this != REQUESTS && this != ERRORS;
+            case CLAIM -> isOfClaim;
             case NODE -> this == CPU || this == MEMORY || this == VOLUME;
             case ROUTE -> this == REQUESTS || this == ERRORS;
         };
     }
 
-    /** Of two series with the same labels: each node has its own requests, but the pods of a claim see the same bytes. */
+    /** Of two series with the same labels: each node has its own requests, but the pods of a claim see the same device. */
     double combine(double one, double other) {
         return switch (this) {
             case REQUESTS, ERRORS, RESTARTS, SECONDS, OOM_KILLS -> one + other;
             case CPU, MEMORY, THROTTLED, VOLUME, THROTTLED_LIMIT, OOM_LIMIT -> Math.max(one, other);
+            case FLUSHES, FLUSHING, FLUSHES_MEASURED -> Math.max(one, other);
             case HEAP, HEAP_COMMITTED, HEAP_MAX, HEAP_SURVIVED, HEAP_OPTION, METASPACE, THREADS, GC ->
                 Math.max(one, other);
         };

@@ -9,6 +9,7 @@ import dev.troupe.protocol.usage.UsageReport;
 import dev.troupe.protocol.usage.UsageReport.MissingNode;
 import dev.troupe.protocol.usage.UsageReport.Point;
 import dev.troupe.protocol.usage.UsageReport.Series;
+import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,16 +31,20 @@ final class UsageAnswer {
 
     private record Part(UsageSource.Type type, Map<Long, UsagePoint> points) {}
 
-    /** @param visible whether the caller may see a source that the query has selected */
+    /**
+     * @param answers may also have other sources and earlier points than the query selects
+     * @param visible whether a source belongs into the document
+     */
     UsageAnswer(PastUsages.Answers answers, UsageQuery query, Predicate<UsageSource> visible) {
         this.answers = answers;
         this.query = query;
+        long firstStep = UsageResolution.floor(query.from(), query.step());
         answers.tables()
                 .values()
                 .forEach(table -> table.series().forEach((source, points) -> {
                     if (visible.test(source)) {
                         byLabels.computeIfAbsent(new TreeMap<>(labels(source)), _ -> new ArrayList<>())
-                                .add(new Part(source.type(), points));
+                                .add(new Part(source.type(), points.tailMap(firstStep)));
                     }
                 }));
     }
@@ -48,7 +53,7 @@ final class UsageAnswer {
         String own = query.namespace() + '/';
         return switch (source.type()) {
             case CONTAINER -> Map.of(Series.POD, source.name(), Series.CONTAINER, source.part());
-            case CLAIM -> Map.of("claim", source.part());
+            case CLAIM -> Map.of(Series.CLAIM, source.part());
             case NODE -> Map.of("node", source.name());
             case ROUTE ->
                 Map.of(
@@ -62,6 +67,8 @@ final class UsageAnswer {
     /** Writes a {@link UsageReport}. */
     void write(Set<Metric> metrics, OutputStream out) throws IOException {
         JsonGenerator json = Json.mapper().createGenerator(out);
+        // Otherwise each series would be a packet of its own.
+        json.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
         json.writeStartObject();
         json.writeNumberField("stepSeconds", query.step());
         json.writeArrayFieldStart("series");

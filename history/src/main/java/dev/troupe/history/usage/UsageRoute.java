@@ -24,16 +24,17 @@ import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/** {@code GET /troupe/usage?object=KIND/NAME}: the usage of an object in a period (docs/reference/history-api.md#usage). */
+/** {@code GET /troupe/usage?object=KIND/NAME}: the usage of objects in a period (docs/reference/history-api.md#usage). */
 public final class UsageRoute implements HistoryRoute {
     private static final List<Long> STEPS = List.of(10L, 30L, 60L, 120L, 300L, 600L, 1200L, 1800L);
     private static final int MAX_STEPS = 500;
+    private static final int MAX_OBJECTS = 100;
 
     /** An answer with too many points is tried once more, with steps that are so many times as long. */
     private static final int COARSER = 12;
@@ -62,26 +63,46 @@ public final class UsageRoute implements HistoryRoute {
             HistoryLimits.Share share = limits.enter(caller.user());
             try {
                 Set<Metric> metrics = Metric.parse(requestContext.query().text("metrics"));
-                answer(requestContext.query(), caller).write(metrics, out);
+                for (UsageAnswer answer : answers(queries(requestContext.query(), caller))) {
+                    answer.write(metrics, out);
+                }
             } finally {
                 share.close();
             }
         });
     }
 
-    private UsageAnswer answer(Query query, UserInfo caller) {
+    /** One for each object of the request. */
+    private List<ObjectUsageQuery> queries(Query query, UserInfo caller) {
+        List<String> objects = query.has("object") ? query.all("object") : List.of("");
+        List<String> beginnings = query.has("since") ? query.all("since") : List.of("");
+        if (objects.size() > MAX_OBJECTS) {
+            throw ApiException.badRequest("object: a request takes at most " + MAX_OBJECTS + ", not " + objects.size());
+        }
+        if (beginnings.size() != 1 && beginnings.size() != objects.size()) {
+            throw ApiException.badRequest("since: must be given once, or once for each object");
+        }
         String namespace = query.text("namespace").isEmpty() ? "default" : query.text("namespace");
-        ResourceKey key = ResourceArgument.parse(query.text("object"), namespace, parts.kinds())
-                .getFirst();
+        Instant now = parts.clock().instant();
+        Instant until = query.text("until").isEmpty() ? now : time(query, "until");
+        List<ObjectUsageQuery> queries = new ArrayList<>();
+        for (int i = 0; i < objects.size(); i++) {
+            ResourceKey key = ResourceArgument.parse(objects.get(i), namespace, parts.kinds())
+                    .getFirst();
+            String beginning = beginnings.get(beginnings.size() == 1 ? 0 : i);
+            Instant since = beginning.isEmpty() ? until.minus(Duration.ofHours(1)) : time(query.with("since", beginning), "since");
+            queries.add(query(key, caller, since, until, now));
+        }
+        return queries;
+    }
+
+    private ObjectUsageQuery query(ResourceKey key, UserInfo caller, Instant since, Instant until, Instant now) {
         KindDefinition kind = parts.kinds().find(key.resource());
         if (kind == null) {
             throw noUsage(key);
         }
         UsageRights rights = new UsageRights(parts, caller, key.namespace());
         long visibleFrom = authorize(rights, kind, key);
-        Instant now = parts.clock().instant();
-        Instant until = query.text("until").isEmpty() ? now : time(query, "until");
-        Instant since = query.text("since").isEmpty() ? until.minus(Duration.ofHours(1)) : time(query, "since");
         if (since.isAfter(until)) {
             throw ApiException.badRequest("since: " + since + " is after the end of the period, " + until);
         }
@@ -97,19 +118,32 @@ public final class UsageRoute implements HistoryRoute {
                     .forEach(name -> subjects.add("Service/" + name));
         }
         List<String> asked = key.resource().equals(Resources.NODES) ? List.of(key.name()) : nodes.nodes();
-        LongFunction<UsageAnswer> inSteps = length -> {
-            UsageQuery question = new UsageQuery(start, to, length, key.namespace(), visibleFrom, subjects);
-            return new UsageAnswer(
-                    nodes.ask(asked, question), question, source -> shows(source, kind, key, rights, start));
-        };
-        try {
-            return inSteps.apply(step);
-        } catch (ApiException e) {
-            if (e.code() != UsageTable.tooLarge().code()) {
-                throw e;
+        return new ObjectUsageQuery(
+                asked,
+                new UsageQuery(start, to, step, key.namespace(), visibleFrom, subjects),
+                source -> shows(source, kind, key, rights, start));
+    }
+
+    /** Answers the first queries: as many as can be joined into one that has not too many points, and at least one. */
+    private List<UsageAnswer> answers(List<ObjectUsageQuery> queries) {
+        ObjectUsageQuery first = queries.getFirst();
+        for (int count = (int) queries.stream().takeWhile(first::canJoin).count(); count > 0; count /= 2) {
+            try {
+                return ask(queries.subList(0, count));
+            } catch (ApiException e) {
+                if (e.code() != UsageTable.tooLarge().code()) {
+                    throw e;
+                }
             }
-            return inSteps.apply(step * COARSER);
         }
+        return ask(List.of(first.inSteps(first.query().step() * COARSER)));
+    }
+
+    private List<UsageAnswer> ask(List<ObjectUsageQuery> queries) {
+        PastUsages.Answers tables = nodes.ask(queries.getFirst().nodes(), ObjectUsageQuery.join(queries));
+        return queries.stream()
+                .map(each -> new UsageAnswer(tables, each.query(), each::shows))
+                .toList();
     }
 
     /** A pod, Node or Service can be the controller of pods, but its rights do not cover them. */

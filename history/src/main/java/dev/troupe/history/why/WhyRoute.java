@@ -48,15 +48,22 @@ public final class WhyRoute implements HistoryRoute {
     /** @param logs whether the caller may read the logs of the explained pod */
     private record Found(Explanation explanation, boolean logs) {}
 
+    /** The answer with {@code only=diagnoses}, which needs no search for faults and no comparison with other pods. */
+    record Diagnoses(List<WhyResponse.Diagnosis> diagnoses) {}
+
     @Override
     public void serve(RequestInfo info, RequestContext requestContext, UserInfo caller) {
         Query query = requestContext.query();
         String namespace = query.has("namespace") ? query.text("namespace") : "default";
         List<ResourceKey> keys = ResourceArgument.parse(query.text("object"), namespace, parts.kinds());
+        if (query.has("only") && !query.text("only").equals("diagnoses")) {
+            throw ApiException.badRequest("only: must be diagnoses, not \"" + query.text("only") + '"');
+        }
         parts.lines(requestContext, out -> LineResponse.line(out, explain(keys, query, caller)));
     }
 
-    private WhyResponse explain(List<ResourceKey> keys, Query query, UserInfo caller) {
+    /** Returns a {@link WhyResponse}, or {@link Diagnoses}. */
+    private Record explain(List<ResourceKey> keys, Query query, UserInfo caller) {
         VisiblePast visible = parts.visibleTo(caller);
         keys.forEach(visible::naming);
         List<ResourceKey> allowed =
@@ -68,6 +75,10 @@ public final class WhyRoute implements HistoryRoute {
         long revision = now ? Long.MAX_VALUE : parts.history().revisionAt(parts.moment(query, "at"));
         PresentState present = new PresentState(parts, caller);
         Found found = find(allowed, revision, visible, present);
+        RunReadings readings = new RunReadings(parts, usages, caller);
+        if (query.has("only")) {
+            return new Diagnoses(diagnoses(found.explanation(), readings, logs(found.explanation(), found.logs())));
+        }
         Instant time = now ? parts.clock().instant() : timeOf(parts.moment(query, "at"), revision);
         Explanation explanation = withChaos(found.explanation(), visible, revision, time);
         JournalEntry last = explanation.last();
@@ -89,11 +100,8 @@ public final class WhyRoute implements HistoryRoute {
                     : new PastState(parts.history(), visible).trouble(last.object(), revision, time);
             trouble.ifPresent(answer -> answers.addFirst(answer.chain(gitOps)));
         }
-        RunReadings readings = new RunReadings(parts, usages, caller);
         List<WhyMemory> memory = new MemoryBeforeKill(readings).of(last.object());
         LastLines.Fetched logs = logs(explanation, found.logs());
-        List<WhyResponse.Diagnosis> diagnoses =
-                new RunDiagnoses(explanation, readings).from(Objects.requireNonNullElse(logs.tails(), List.of()));
         return new WhyResponse(
                 last.object().kind(),
                 last.key().resource(),
@@ -111,7 +119,12 @@ public final class WhyRoute implements HistoryRoute {
                 memory,
                 logs.tails(),
                 logs.note(),
-                diagnoses);
+                diagnoses(explanation, readings, logs));
+    }
+
+    private static List<WhyResponse.Diagnosis> diagnoses(
+            Explanation explanation, RunReadings readings, LastLines.Fetched logs) {
+        return new RunDiagnoses(explanation, readings).from(Objects.requireNonNullElse(logs.tails(), List.of()));
     }
 
     /** @param revision the largest number for the present */

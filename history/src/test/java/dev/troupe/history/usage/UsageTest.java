@@ -226,6 +226,48 @@ final class UsageTest {
         assertThat(series(server.json(web))).hasSize(6);
     }
 
+    private List<JsonNode> lines(String objects) throws Exception {
+        return server.get(path(objects)).body().lines().map(Json::read).toList();
+    }
+
+    @Test
+    void answersEachOfSeveralObjectsAsIfItWasAskedAlone() throws Exception {
+        createNamespace();
+        recordClaimAndRoute(base);
+        for (int i = 1; i <= 3; i++) {
+            record(base + i * 100L, container("a"), used(i, 1));
+            record(base + i * 100L, container("b"), used(i * 10L, 1));
+        }
+        List<String> objects = List.of(
+                "pod/a&since=" + Instant.ofEpochSecond(base + 200), "pod/b&since=1h", "deploy/web&since=1h");
+        List<JsonNode> answers = lines(String.join("&object=", objects));
+        assertThat(answers).hasSize(3);
+        assertThat(series(answers.getFirst())).contains("cpu [c, a] [0.002, 0.003]");
+        for (int i = 0; i < objects.size(); i++) {
+            assertThat(answers.get(i)).isEqualTo(server.json(path(objects.get(i))));
+        }
+        assertThat(lines("pod/a&since=1h&object=pod/b&since=1d&object=pod/a&since=1h"))
+                .as("it stops before an object with another step")
+                .hasSize(1);
+        allow("get", "metrics.k8s.io", "pods", ",'resourceNames':['a']");
+        assertThat(asBob(path("pod/a&object=pod/b")).path("code").asInt()).isEqualTo(403);
+        assertThat(server.get(path("pod/a&since=1h&since=2h")).statusCode()).isEqualTo(400);
+        assertThat(server.get(path("pod/a" + "&object=pod/a".repeat(100))).statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void theFlushesOfAClaimCountOnceForAllItsPods() throws Exception {
+        for (String pod : List.of("a", "b")) {
+            record(
+                    base,
+                    source(UsageSource.Type.CLAIM, pod, 0, "data", ""),
+                    new UsagePoint().add(Measure.MILLIS, 10_000).add(Measure.FLUSHES, 500).add(Measure.FLUSH_MILLIS, 4000));
+        }
+        record(base, container("a"), used(1, 1));
+        assertThat(series(server.json(path("deploy/web&metrics=flushes,flushing,flushesMeasured"))))
+                .containsExactly("flushes [data] [50]", "flushing [data] [0.4]", "flushesMeasured [data] [10]");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "web", "cm/x", "pod/p&since=soon", "pod/p&since=1h&until=2h", "pod/p&metrics=disk"})
     void refusesBadInput(String object) throws Exception {
@@ -244,6 +286,10 @@ final class UsageTest {
                         .path("stepSeconds")
                         .asInt())
                 .isEqualTo(120);
+        assertThat(lines("pod/p1&object=pod/p2&object=deploy/web&object=pod/p3"))
+                .as("it answers for fewer objects, and keeps their steps")
+                .map(answer -> answer.path("stepSeconds").asInt())
+                .containsExactly(10, 10);
         IntStream.range(0, UsageTable.MAX_POINTS).forEach(i -> pods.put(container("q" + i), used(1, 1)));
         frames.writeBytes(writer.frame(base, 10, pods));
         server.nodes.frames = frames.toByteArray();
@@ -327,6 +373,10 @@ final class UsageTest {
         record(base + 11, container("other"), used(1, 60));
         assertThat(explainKill("jvm", 3, 18).at("/diagnoses/0/text").asText())
                 .contains("512Mi (-Xmx), which cannot fit the limit");
+        String why = "/troupe/why?namespace=" + namespace + "&object=pod/jvm";
+        assertThat(server.json(why + "&only=diagnoses"))
+                .isEqualTo(((ObjectNode) server.json(why)).retain("diagnoses"));
+        assertThat(server.get(why + "&only=logs").statusCode()).isEqualTo(400);
         assertThat(explainKill("other", 3, 18).has("diagnoses")).isFalse();
     }
 

@@ -68,6 +68,13 @@ public final class Query {
         return values.containsKey(name);
     }
 
+    /** A copy in which a parameter has only this value. */
+    public Query with(String name, String value) {
+        Map<String, List<String>> changed = new LinkedHashMap<>(values);
+        changed.put(name, List.of(value));
+        return new Query(changed);
+    }
+
     /** Every value in order. */
     public List<String> all(String name) {
         return values.getOrDefault(name, List.of());

@@ -79,12 +79,18 @@ public final class UsageRecorder implements UsageStore {
             @Nullable Counters machine) {
         Map<UsageSource, Long> volumes = new HashMap<>();
         measure(volumes, sampler.node(), paths.state());
-        running.keySet()
-                .forEach(pod -> VolumeMetrics.claims(pod.header().uid())
-                        .forEach((claim, path) ->
-                                measure(volumes, UsageSampler.source(UsageSource.Type.CLAIM, pod, claim), path)));
+        Map<UsageSource, FlushCounters> flushes = new HashMap<>();
+        for (StoredObject pod : running.keySet()) {
+            VolumeMetrics.claims(pod.header().uid()).forEach((name, path) -> {
+                UsageSource claim = UsageSampler.source(UsageSource.Type.CLAIM, pod, name);
+                measure(volumes, claim, path);
+                if (volumes.containsKey(claim)) {
+                    countFlushes(flushes, claim, path);
+                }
+            });
+        }
         Map<UsageSource, UsagePoint> points =
-                sampler.points(new UsageSampler.Reading(at, running, counters, machine, volumes, routes.get()));
+                sampler.points(new UsageSampler.Reading(at, running, counters, machine, volumes, flushes, routes.get()));
         jvms.read(running, (pod, name) -> points.get(UsageSampler.source(UsageSource.Type.CONTAINER, pod, name)));
         files.append(at, points);
     }
@@ -92,7 +98,7 @@ public final class UsageRecorder implements UsageStore {
     /** A claim that is only a directory on the node's disk is left out: it would seem to use all that this disk holds. */
     private void measure(Map<UsageSource, Long> volumes, UsageSource source, Path path) {
         try {
-            if (source.type() == UsageSource.Type.NODE || !device(path).equals(device(paths.state()))) {
+            if (source.type() == UsageSource.Type.NODE || device(path) != device(paths.state())) {
                 DiskSpace space = FileSystems.space(path);
                 volumes.put(source, space.bytes() - space.availableBytes());
             }
@@ -101,8 +107,16 @@ public final class UsageRecorder implements UsageStore {
         }
     }
 
-    private static Object device(Path path) throws IOException {
-        return Files.getAttribute(path, "unix:dev");
+    private static void countFlushes(Map<UsageSource, FlushCounters> flushes, UsageSource claim, Path path) {
+        try {
+            FlushCounters.ofLoopDevice(device(path)).ifPresent(counters -> flushes.put(claim, counters));
+        } catch (IOException e) {
+            LOG.debug("the device of the volume at {} is gone", path, e);
+        }
+    }
+
+    private static long device(Path path) throws IOException {
+        return (Long) Files.getAttribute(path, "unix:dev");
     }
 
     @Override

@@ -41,6 +41,7 @@ final class UsageSampler {
      * @param running has all pods of the node
      * @param counters by container id
      * @param volumes the used bytes of claims, and of the node's disk
+     * @param flushes those of the claims that have a loop device
      */
     record Reading(
             Instant at,
@@ -48,6 +49,7 @@ final class UsageSampler {
             Map<String, Counters> counters,
             @Nullable Counters machine,
             Map<UsageSource, Long> volumes,
+            Map<UsageSource, FlushCounters> flushes,
             Map<UsageSource, RouteCount> routes) {}
 
     /** @param killed the id of the last instance that ran out of memory */
@@ -90,6 +92,7 @@ final class UsageSampler {
                     .forEach(status -> ended(points, seen, pod, status));
         });
         now.volumes().forEach((source, bytes) -> at(points, source).add(Measure.VOLUME_BYTES, bytes));
+        flushed(points, now, earlier);
         requested(points, now, earlier);
         before = now;
         ends = seen;
@@ -153,6 +156,19 @@ final class UsageSampler {
                 .flatMap(each -> Stream.ofNullable(each.resources().limits().get(resource)))
                 .findFirst()
                 .orElse(Quantity.ZERO);
+    }
+
+    private static void flushed(Map<UsageSource, UsagePoint> points, Reading now, Reading earlier) {
+        long millis = millis(earlier.at(), now.at());
+        now.flushes().forEach((claim, flushes) -> {
+            FlushCounters known = earlier.flushes().get(claim);
+            if (millis > 0 && known != null && flushes.continues(known)) {
+                at(points, claim)
+                        .add(Measure.MILLIS, millis)
+                        .add(Measure.FLUSHES, flushes.count() - known.count())
+                        .add(Measure.FLUSH_MILLIS, flushes.millis() - known.millis());
+            }
+        });
     }
 
     private static void requested(Map<UsageSource, UsagePoint> points, Reading now, Reading earlier) {

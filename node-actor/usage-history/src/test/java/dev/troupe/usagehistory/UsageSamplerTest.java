@@ -50,7 +50,7 @@ final class UsageSamplerTest {
         StoredObject pod = pod("p", "ReplicaSet", "web-5d9f7c6b84", status);
         List<RunningContainer> running = List.of(new RunningContainer("id", "c", "", START.minusSeconds(1000), ""));
         return sampler.points(new UsageSampler.Reading(
-                        START.plusSeconds(second), Map.of(pod, running), counters, null, Map.of(), Map.of()))
+                        START.plusSeconds(second), Map.of(pod, running), counters, null, Map.of(), Map.of(), Map.of()))
                 .getOrDefault(UsageSampler.source(UsageSource.Type.CONTAINER, pod, "c"), new UsagePoint());
     }
 
@@ -95,7 +95,7 @@ final class UsageSamplerTest {
     private long requests(long second, long count) {
         Map<UsageSource, RouteCount> routes = Map.of(ROUTE, new RouteCount(count, 0));
         return sampler.points(
-                        new UsageSampler.Reading(START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), routes))
+                        new UsageSampler.Reading(START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), Map.of(), routes))
                 .getOrDefault(ROUTE, new UsagePoint())
                 .get(Measure.REQUESTS);
     }
@@ -104,6 +104,25 @@ final class UsageSamplerTest {
     void countsTheRequestsOfARouteThatWasCreatedAgain() {
         assertThat(List.of(requests(0, 0), requests(10, 50), requests(20, 70), requests(30, 5)))
                 .containsExactly(0L, 50L, 20L, 5L);
+    }
+
+    /** Returns the measured milliseconds, the flushes, and their milliseconds. */
+    private List<Long> flushed(long second, FlushCounters counters) {
+        UsageSource claim = UsageSource.of(UsageSource.Type.CLAIM, "shop", "Pod/db", "data");
+        UsageSampler.Reading reading = new UsageSampler.Reading(
+                START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), Map.of(claim, counters), Map.of());
+        return Stream.of(Measure.MILLIS, Measure.FLUSHES, Measure.FLUSH_MILLIS)
+                .map(sampler.points(reading).getOrDefault(claim, new UsagePoint())::get)
+                .toList();
+    }
+
+    @Test
+    void countsOnlyTheFlushesBetweenTwoReadingsOfOneDevice() {
+        assertThat(flushed(0, new FlushCounters(7, 9000, 800))).containsExactly(0L, 0L, 0L);
+        assertThat(flushed(10, new FlushCounters(7, 9500, 4800))).containsExactly(10_000L, 500L, 4000L);
+        assertThat(flushed(20, new FlushCounters(8, 20_000, 9000))).containsExactly(0L, 0L, 0L);
+        assertThat(flushed(30, new FlushCounters(8, 20_100, 50))).containsExactly(0L, 0L, 0L);
+        assertThat(flushed(40, new FlushCounters(8, 20_100, 50))).containsExactly(10_000L, 0L, 0L);
     }
 
     @ParameterizedTest

@@ -30,7 +30,11 @@ public enum Measure {
     /** In pauses of the garbage collector. */
     GC_MICROS(true),
     /** The objects that have survived a collection, of which some may be garbage by now. 0 before the first collection. */
-    HEAP_SURVIVED_BYTES(false);
+    HEAP_SURVIVED_BYTES(false),
+    /** The flushes of a claim's loop device. */
+    FLUSHES(true),
+    /** The time that these flushes took. */
+    FLUSH_MILLIS(true);
 
     private final boolean summed;
 

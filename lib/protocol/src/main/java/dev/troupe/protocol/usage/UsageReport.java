@@ -16,11 +16,12 @@ public record UsageReport(long stepSeconds, List<Series> series, List<MissingNod
     /**
      * The values of one metric, in the order of time.
      *
-     * @param labels what was measured: a {@link #POD} and its {@link #CONTAINER}, a claim, a node, or a route and its Service
+     * @param labels what was measured: a {@link #POD} and its {@link #CONTAINER}, a {@link #CLAIM}, a node, or a route and its Service
      */
     public record Series(String metric, Map<String, String> labels, List<Point> points) {
         public static final String POD = "pod";
         public static final String CONTAINER = "container";
+        public static final String CLAIM = "claim";
     }
 
     /**
