@@ -6,6 +6,7 @@ import dev.troupe.admission.dynamic.HookTable;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.cluster.lease.LeaseSettings;
 import dev.troupe.cluster.nodelifecycle.AssumedLoss;
@@ -30,6 +31,8 @@ import dev.troupe.resource.quota.QuotaLedger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -106,7 +109,7 @@ public final class ClusterCopy implements AutoCloseable {
                 new CopyControllers.Start(QuotaLedger.create(context, kinds, () -> Instant.EPOCH), quotas::connect));
         SingletonTable.ofCopy(config, kinds, SingletonSpec.Scope.PLANS)
                 .forEach(singleton -> start(singleton.behavior().apply(context)));
-        parts.controllers().apply(kinds).forEach(this::startControllers);
+        startControllers(parts.controllers().apply(kinds));
         for (String resource : List.of(Resources.PODS, Resources.PERSISTENT_VOLUME_CLAIMS, Resources.NODES)) {
             feed.subscribe(FeedFilter.of(resource), feed.head(), this::changed);
         }
@@ -117,13 +120,27 @@ public final class ClusterCopy implements AutoCloseable {
         actors.tell(new CopyControllers.Start(behavior, _ -> {}));
     }
 
-    private void startControllers(String resource, Controller controller) {
-        if (!NOT_RUN.contains(resource)) {
-            feed.follow(FeedFilter.of(resource), change -> {
-                StoredObject object = change.type() == Change.Type.DELETED ? null : withoutDeadline(change.object());
-                actors.tell(new CopyControllers.Follow(change.object().key(), object, controller, context));
-            });
-        }
+    /** @param controllers by resource */
+    private void startControllers(Map<String, Controller> controllers) {
+        IdleWorkloads idle = new IdleWorkloads(feed, workload -> {
+            ResourceKey key = workload.key();
+            Controller controller = Objects.requireNonNull(controllers.get(key.resource()));
+            actors.tell(new CopyControllers.Follow(key, workload, controller, context));
+        });
+        controllers.forEach((resource, controller) -> {
+            if (!NOT_RUN.contains(resource)) {
+                feed.follow(FeedFilter.of(resource), change -> {
+                    if (!idle.staysIdle(change.object())) {
+                        tell(controller, change);
+                    }
+                });
+            }
+        });
+    }
+
+    private void tell(Controller controller, Change change) {
+        StoredObject object = change.type() == Change.Type.DELETED ? null : withoutDeadline(change.object());
+        actors.tell(new CopyControllers.Follow(change.object().key(), object, controller, context));
     }
 
     /** The pods of a Job never end here, so its deadline would always pass. */

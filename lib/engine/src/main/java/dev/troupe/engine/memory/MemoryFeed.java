@@ -31,6 +31,10 @@ public final class MemoryFeed implements ChangeFeed {
     private static final int ATTEMPTS = 5;
 
     private final Map<String, NavigableMap<ResourceKey, StoredObject>> byResource = new HashMap<>();
+
+    /** Only for the resources that were listed by controller. */
+    private final Map<String, ControllerIndex> controllerIndexes = new HashMap<>();
+
     private final Map<String, List<Following>> subscriptions = new HashMap<>();
     private final long origin;
     private long head;
@@ -98,10 +102,30 @@ public final class MemoryFeed implements ChangeFeed {
         StoredObject before = after == null
                 ? objects(key.resource()).remove(key)
                 : objects(key.resource()).put(key, after);
+        index(key, before, after);
         writtenBytes += size(after) - size(before);
         afterCommit.run();
+        String controller = lastingController(before, after);
         for (Following subscription : subscriptions.getOrDefault(key.resource(), List.of())) {
-            subscription.deliver(before, after);
+            if (controller.isEmpty() || subscription.mayWantThoseOf(controller)) {
+                subscription.deliver(before, after);
+            }
+        }
+    }
+
+    /** The uid of the one owner that controls an object before and after a change; empty if there is no such owner. */
+    private static String lastingController(@Nullable StoredObject before, @Nullable StoredObject after) {
+        if (before == null || after == null) {
+            StoredObject only = before == null ? after : before;
+            return only == null ? "" : only.header().controllerUid();
+        }
+        String controller = before.header().controllerUid();
+        return controller.equals(after.header().controllerUid()) ? controller : "";
+    }
+
+    private void index(ResourceKey key, @Nullable StoredObject before, @Nullable StoredObject after) {
+        if (controllerIndexes.get(key.resource()) instanceof ControllerIndex index) {
+            index.update(before, after);
         }
     }
 
@@ -116,7 +140,7 @@ public final class MemoryFeed implements ChangeFeed {
 
     /** Replaces an object without a new revision, and tells nobody. */
     public synchronized void replace(StoredObject object) {
-        objects(object.key().resource()).put(object.key(), object);
+        index(object.key(), objects(object.key().resource()).put(object.key(), object), object);
     }
 
     private NavigableMap<ResourceKey, StoredObject> objects(String resource) {
@@ -147,6 +171,13 @@ public final class MemoryFeed implements ChangeFeed {
     public synchronized Listing list(FeedFilter filter) {
         String namespace = filter.namespace();
         NavigableMap<ResourceKey, StoredObject> objects = objects(filter.resource());
+        if (filter.controller() instanceof String controller) {
+            ControllerIndex index =
+                    controllerIndexes.computeIfAbsent(filter.resource(), _ -> new ControllerIndex(objects.values()));
+            return new Listing(
+                    head,
+                    index.ofControllerOrNone(controller).stream().filter(filter::test).toList());
+        }
         List<StoredObject> found = new ArrayList<>();
         // No name sorts before the exclamation mark.
         for (StoredObject object : namespace == null
@@ -191,6 +222,12 @@ public final class MemoryFeed implements ChangeFeed {
         Following(FeedFilter filter, Subscriber subscriber) {
             this.filter = filter;
             this.subscriber = subscriber;
+        }
+
+        /** Much quicker than the filter. A pod's change would otherwise pass the filters of all ReplicaSets. */
+        boolean mayWantThoseOf(String controller) {
+            String wanted = filter.controller();
+            return wanted == null || wanted.equals(controller);
         }
 
         void deliver(@Nullable StoredObject before, @Nullable StoredObject after) {
