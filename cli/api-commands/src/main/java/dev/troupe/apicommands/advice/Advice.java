@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
-import dev.troupe.api.ResourceKey;
 import dev.troupe.api.limits.LimitDefaults;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.simulation.FindingType;
@@ -12,11 +11,13 @@ import dev.troupe.protocol.simulation.PlanReport;
 import dev.troupe.protocol.simulation.PlanReport.FindingEntry;
 import dev.troupe.protocol.usage.UsageReport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The advice for one workload, as a YAML document: a strategic merge patch, after comments that give the reasons. */
@@ -25,20 +26,17 @@ public final class Advice {
             Set.of(FindingType.REFUSED.id(), FindingType.PODS_REFUSED.id(), FindingType.NO_NODE.id());
 
     private final StoredObject workload;
-    private final String podSpec;
     private final List<String> comments = new ArrayList<>();
+    private final List<String> aboutClaims = new ArrayList<>();
     private final ObjectNode changes = Json.object();
     private boolean lowers;
     private boolean isRefused;
 
-    /** @param answer the workload's week, from {@code /troupe/usage} with {@link #query} */
+    /** @param answer the workload's week, from {@link UsageReader#ofWorkloads} */
     public Advice(StoredObject workload, JsonNode answer, PresentPods pods, List<StoredObject> limitRanges) {
         this.workload = workload;
-        this.podSpec = isCronJob() ? "/spec/jobTemplate/spec/template/spec" : "/spec/template/spec";
         UsageReport usage = UsageReport.read(answer);
-        JsonNode pod = workload.tree().at(podSpec);
-        limitRanges.forEach(
-                range -> LimitDefaults.apply(range.view(), Json.object().set("spec", pod)));
+        JsonNode pod = podSpec(workload, limitRanges);
         comments.add(workload.kind() + ' ' + namespace() + '/' + workload.key().name());
         usage.missing()
                 .forEach(node ->
@@ -52,7 +50,42 @@ public final class Advice {
         }
     }
 
-    private boolean isCronJob() {
+    private static String podSpecPath(StoredObject workload) {
+        return isCronJob(workload) ? "/spec/jobTemplate/spec/template/spec" : "/spec/template/spec";
+    }
+
+    /** The spec of a workload's pods, with the defaults of LimitRanges. */
+    static JsonNode podSpec(StoredObject workload, List<StoredObject> limitRanges) {
+        JsonNode pod = workload.tree().at(podSpecPath(workload));
+        limitRanges.forEach(
+                range -> LimitDefaults.apply(range.view(), Json.object().set("spec", pod)));
+        return pod;
+    }
+
+    /** Whether a workload's pods mount claims. */
+    static boolean hasClaims(StoredObject workload) {
+        return !workload.view().at("/spec/volumeClaimTemplates").isEmpty()
+                || workload.view()
+                        .at(podSpecPath(workload) + "/volumes")
+                        .valueStream()
+                        .anyMatch(volume -> volume.has("persistentVolumeClaim") || volume.has("ephemeral"));
+    }
+
+    /**
+     * Adds the comments about claims that wait for flushes.
+     *
+     * @param answer from {@link UsageReader#ofClaims}
+     * @param volumes finds the PersistentVolume of a claim
+     */
+    void addClaims(JsonNode answer, Function<String, Optional<JsonNode>> volumes) {
+        aboutClaims.addAll(ClaimAdvice.comments(UsageReport.read(answer), namespace(), volumes));
+    }
+
+    static String text(Duration time) {
+        return time.toHours() < 2 ? time.toMinutes() + " min" : time.toHours() + " hours";
+    }
+
+    private static boolean isCronJob(StoredObject workload) {
         return workload.kind().equals("CronJob");
     }
 
@@ -73,9 +106,12 @@ public final class Advice {
     public List<String> lines() {
         boolean isAdvised = hasPatch() && !isRefused;
         List<String> all = new ArrayList<>(comments);
-        if (!isAdvised) {
-            all.add(hasPatch() ? "The patch would fail, and is left out." : "No change is advised.");
+        if (isRefused) {
+            all.add("The patch would fail, and is left out.");
+        } else if (!hasPatch()) {
+            all.add(aboutClaims.isEmpty() ? "No change is advised." : "No change of its containers is advised.");
         }
+        all.addAll(aboutClaims);
         List<String> lines = new ArrayList<>();
         all.forEach(comment -> lines.add("# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ")));
         lines.addAll(PatchYaml.lines(isAdvised ? patch() : identity()));
@@ -92,7 +128,7 @@ public final class Advice {
 
     private ObjectNode patch() {
         ObjectNode patch = identity();
-        patch.withObject(podSpec).setAll(changes);
+        patch.withObject(podSpecPath(workload)).setAll(changes);
         return patch;
     }
 
@@ -116,19 +152,12 @@ public final class Advice {
         boolean startsPods = report.workloads().stream()
                 .anyMatch(each -> each.kind().equals(workload.kind())
                         && each.name().equals(workload.key().name()));
-        if (!isRefused && !startsPods && !isCronJob()) {
+        if (!isRefused && !startsPods && !isCronJob(workload)) {
             comments.add("The patch was not tried on a pod, because the workload would start none now.");
         }
     }
 
     void notTried(IOException cause) {
         comments.add("The patch was not tried, so its pods may be refused or find no node: " + Failures.text(cause));
-    }
-
-    /** The parameters of the request for the usage of a workload or a pod. */
-    public static Map<String, String> query(ResourceKey key, String since) {
-        String metrics = Observed.METRICS + ',' + ObservedJvm.METRICS;
-        String object = key.resource() + '/' + key.name();
-        return Map.of("namespace", key.namespace(), "object", object, "since", since, "metrics", metrics);
     }
 }

@@ -176,7 +176,7 @@ final class ContainerAdvice {
     }
 
     private static String extent(Duration measured) {
-        String time = measured.toHours() < 2 ? measured.toMinutes() + " min" : measured.toHours() + " hours";
+        String time = Advice.text(measured);
         if (measured.compareTo(Sizing.ENOUGH_TO_SET) < 0) {
             return time + ". With less than an hour, only a lack of memory or a kill leads to advice.";
         }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The pods of a workload, and why their containers have died.
  *
- * @param readings asks {@code /troupe/usage} about a pod, since its creation
+ * @param readings gives the answer of {@code /troupe/usage} about a pod, since its creation
  * @param why asks {@code /troupe/why} about a pod
  */
 public record PresentPods(
@@ -33,7 +33,7 @@ public record PresentPods(
     /** The series of a container in the pods that run it as the template has it now. What happened to others is no reason for advice. */
     List<UsageLine> usage(JsonNode template) {
         List<UsageLine> lines = new ArrayList<>();
-        for (StoredObject pod : like(template).toList()) {
+        for (StoredObject pod : like(pods, template).toList()) {
             // An earlier step may have readings of another pod of this name.
             long created = pod.metadata().creationTimestamp().getEpochSecond();
             UsageLine.of(UsageReport.read(readings.apply(pod)), Json.text(template, "name"))
@@ -45,7 +45,7 @@ public record PresentPods(
     /** Why such containers have died the last time. */
     Set<DeathCause> causes(JsonNode template) {
         String name = Json.text(template, "name");
-        return like(template)
+        return like(pods, template)
                 .filter(pod -> hasDied(pod, name))
                 .flatMap(pod -> why.apply(pod).path("diagnoses").valueStream())
                 .filter(diagnosis -> Json.text(diagnosis, "container").equals(name))
@@ -58,12 +58,20 @@ public record PresentPods(
         return status.restartCount() > 0 || status.exitCode() != 0;
     }
 
+    /** The pods whose readings {@link #usage} needs for the containers of a pod's spec. */
+    static Stream<StoredObject> examined(List<StoredObject> pods, JsonNode podSpec) {
+        return containers(podSpec).flatMap(template -> like(pods, template)).distinct();
+    }
+
+    private static Stream<JsonNode> containers(JsonNode podSpec) {
+        return Stream.of("initContainers", "containers").flatMap(list -> podSpec.path(list).valueStream());
+    }
+
     /** A few of them, first those in which the container has died. */
-    private Stream<StoredObject> like(JsonNode template) {
+    private static Stream<StoredObject> like(List<StoredObject> pods, JsonNode template) {
         return pods.stream()
                 .filter(pod -> !pod.metadata().isTerminating())
-                .filter(pod -> Stream.of("initContainers", "containers")
-                        .flatMap(list -> pod.view().path("spec").path(list).valueStream())
+                .filter(pod -> containers(pod.view().path("spec"))
                         .anyMatch(container -> isLike(container, template)))
                 .sorted(Comparator.comparing(pod -> !hasDied(pod, Json.text(template, "name"))))
                 .limit(MAX_ASKED);

@@ -1,27 +1,22 @@
 package dev.troupe.apicommands.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Failures;
-import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
 import dev.troupe.api.Resources;
 import dev.troupe.apicommands.access.ListedObjects;
 import dev.troupe.apicommands.advice.Advice;
+import dev.troupe.apicommands.advice.Adviser;
 import dev.troupe.apicommands.advice.PatchTrials;
-import dev.troupe.apicommands.advice.PresentPods;
 import dev.troupe.apicommands.history.HistoryClient;
 import dev.troupe.apicommands.simulation.PlanClient;
 import dev.troupe.pki.client.Credentials;
 import dev.troupe.pki.client.RestClient;
-import dev.troupe.protocol.object.PodWorkload;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.SlowProgress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,14 +66,13 @@ public final class AdviseCommand implements Callable<Integer> {
                 throw new IOException("namespace " + where + " has no "
                         + (object.isEmpty() ? "Deployment, StatefulSet, DaemonSet or CronJob" : object));
             }
-            List<StoredObject> ranges = listIfAllowed(api, Resources.LIMIT_RANGES, where);
-            List<StoredObject> pods = listIfAllowed(api, Resources.PODS, where);
+            Adviser adviser = new Adviser(api, history, where, System.err::println);
             SlowProgress progress = new SlowProgress(System.err::println, System::nanoTime);
             List<Advice> all = new ArrayList<>();
-            for (StoredObject workload : workloads) {
+            while (all.size() < workloads.size()) {
                 progress.step(() -> "Reading the usage of workload " + (all.size() + 1) + " of " + workloads.size());
-                JsonNode usage = history.document("GET", "usage", Advice.query(workload.key(), "7d"));
-                all.add(new Advice(workload, usage, podsOf(workload, pods, history), ranges));
+                int end = Math.min(workloads.size(), all.size() + Adviser.WORKLOADS_AT_A_TIME);
+                all.addAll(adviser.advise(workloads.subList(all.size(), end)));
             }
             PatchTrials.run(all, request -> {
                 progress.step(() -> "Trying the patches in a copy of the cluster");
@@ -92,48 +86,6 @@ public final class AdviseCommand implements Callable<Integer> {
             }
         }
         return 0;
-    }
-
-    private static List<StoredObject> listIfAllowed(RestClient api, String resource, String namespace) {
-        try {
-            return new ListedObjects(api).list(resource, namespace);
-        } catch (IllegalStateException e) {
-            System.err.println("The advice ignores " + resource + ": " + Failures.text(e));
-            return List.of();
-        }
-    }
-
-    private static PresentPods podsOf(StoredObject workload, List<StoredObject> pods, HistoryClient history) {
-        String owner = workload.key().resource() + '/' + workload.key().name();
-        return new PresentPods(
-                pods.stream()
-                        .filter(pod -> PodWorkload.owners(pod.header()).contains(owner))
-                        .toList(),
-                pod -> ask(
-                        history,
-                        "usage",
-                        pod,
-                        Advice.query(
-                                pod.key(), pod.metadata().creationTimestamp().toString())),
-                pod -> ask(
-                        history,
-                        "why",
-                        pod,
-                        Map.of(
-                                "namespace",
-                                pod.key().namespace(),
-                                "object",
-                                "pod/" + pod.key().name())));
-    }
-
-    private static JsonNode ask(HistoryClient history, String what, StoredObject pod, Map<String, String> query) {
-        try {
-            return history.document("GET", what, query);
-        } catch (IOException e) {
-            System.err.println("The advice lacks the answer of " + what + " for pod "
-                    + pod.key().name() + ": " + Failures.text(e));
-            return Json.object();
-        }
     }
 
     private String resource() {

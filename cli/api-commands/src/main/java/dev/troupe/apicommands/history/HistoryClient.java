@@ -15,6 +15,8 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,10 +42,15 @@ public final class HistoryClient implements AutoCloseable {
         read(open("GET", what, query), each);
     }
 
+    /** As the other method, for a request that repeats parameters. */
+    public void lines(String what, List<Map.Entry<String, String>> query, Consumer<JsonNode> each) throws IOException {
+        read(open(request("GET", what, query)), each);
+    }
+
     /** As {@link #lines}, for a request with a body. */
     public void post(String what, Map<String, String> query, JsonNode body, Consumer<JsonNode> each)
             throws IOException {
-        read(open(request("POST", what, query).body(RestRequest.JSON, body)), each);
+        read(open(request("POST", what, query.entrySet()).body(RestRequest.JSON, body)), each);
     }
 
     private static void read(InputStream answer, Consumer<JsonNode> each) throws IOException {
@@ -65,11 +72,11 @@ public final class HistoryClient implements AutoCloseable {
 
     /** The bytes of a response; closing them ends the request. */
     public InputStream open(String method, String what, Map<String, String> query) throws IOException {
-        return open(request(method, what, query));
+        return open(request(method, what, query.entrySet()));
     }
 
-    private RestRequest request(String method, String what, Map<String, String> query) {
-        String parameters = query.entrySet().stream()
+    private RestRequest request(String method, String what, Collection<Map.Entry<String, String>> query) {
+        String parameters = query.stream()
                 .map(e -> e.getKey() + '=' + URLEncoder.encode(e.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&", "?", ""));
         return api.request(method, "/troupe/" + what + parameters);
