@@ -90,7 +90,9 @@ public final class UsageRoute implements HistoryRoute {
             ResourceKey key = ResourceArgument.parse(objects.get(i), namespace, parts.kinds())
                     .getFirst();
             String beginning = beginnings.get(beginnings.size() == 1 ? 0 : i);
-            Instant since = beginning.isEmpty() ? until.minus(Duration.ofHours(1)) : time(query.with("since", beginning), "since");
+            Instant since = beginning.isEmpty()
+                    ? until.minus(Duration.ofHours(1))
+                    : time(query.with("since", beginning), "since");
             queries.add(query(key, caller, since, until, now));
         }
         return queries;

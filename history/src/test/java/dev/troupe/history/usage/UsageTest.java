@@ -8,167 +8,28 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.apiserver.FakeHistory;
-import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
-import dev.troupe.protocol.usage.FrameWriter;
 import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.UsagePoint;
-import dev.troupe.protocol.usage.UsageResolution;
 import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
-import java.io.ByteArrayOutputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes that read a node's recorded usage, and who may see it. */
-final class UsageTest {
-    private static final long MIB = 1 << 20;
-    private static final AtomicInteger NAMESPACES = new AtomicInteger();
-
-    private static ServerFixture server;
-    private static HttpClient stranger;
-
-    private final String namespace = "n" + NAMESPACES.incrementAndGet();
-    private final FrameWriter writer = new FrameWriter(Integer.MAX_VALUE);
-    private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
-    private final long base = UsageResolution.floor(Instant.now().getEpochSecond(), 600) - 1200;
-
-    @BeforeAll
-    static void start() throws Exception {
-        server = new ServerFixture();
-        stranger = server.client(null);
-        allow("", "paths", "{'nonResourceURLs':['/troupe/*'],'verbs':['get']}");
-        create("{'apiVersion':'v1','kind':'Node','metadata':{'name':'here'}}");
-        create(
-                "{'apiVersion':'v1','kind':'Node','metadata':{'name':'away'},'status':{'conditions':[{'type':'Ready','status':'Unknown'}]}}");
-    }
-
-    @AfterAll
-    static void stop() {
-        stranger.shutdownNow();
-        server.close();
-    }
-
-    private static ObjectNode json(String text) {
-        return (ObjectNode) Json.read(text.replace('\'', '"'));
-    }
-
-    private static StoredObject create(String text) {
-        return server.cluster.create(json(text));
-    }
-
-    private static void allow(String namespace, String name, String rule) {
-        String head = "{'apiVersion':'rbac.authorization.k8s.io/v1','kind':'%s','metadata':{'name':'%s'%s},";
-        create(head.formatted("ClusterRole", name, "") + "'rules':[" + rule + "]}");
-        create((namespace.isEmpty()
-                        ? head.formatted("ClusterRoleBinding", name, "")
-                        : head.formatted("RoleBinding", name, ",'namespace':'" + namespace + "'"))
-                + "'roleRef':{'kind':'ClusterRole','name':'" + name + "'},'subjects':[{'kind':'User','name':'bob'}]}");
-    }
-
-    private void allow(String verb, String group, String resource, String more) {
-        allow(
-                namespace,
-                namespace + verb + group + resource,
-                "{'apiGroups':['%s'],'resources':['%s'],'verbs':['%s']%s}".formatted(group, resource, verb, more));
-    }
-
-    /** Returns the second of its creation. */
-    private long createNamespace() {
-        return server.cluster
-                .create(ServerFixture.namespace(namespace))
-                .metadata()
-                .creationTimestamp()
-                .getEpochSecond();
-    }
-
-    private UsageSource source(UsageSource.Type type, String pod, long created, String part, String owner) {
-        return new UsageSource(type, namespace, "Pod/" + pod, "u-" + pod, created, part, owner, "Deployment/web");
-    }
-
-    private UsageSource container(String pod) {
-        return source(UsageSource.Type.CONTAINER, pod, 0, "c", "ReplicaSet/web-1");
-    }
-
-    private static UsagePoint used(long millicores, long mebibytes) {
-        return new UsagePoint()
-                .add(Measure.MILLIS, 10_000)
-                .add(Measure.CPU_MICROS, millicores * 10_000)
-                .add(Measure.MEMORY_BYTES, mebibytes * MIB);
-    }
-
-    private void record(long time, UsageSource source, UsagePoint point) {
-        frames.writeBytes(writer.frame(time, 10, Map.of(source, point)));
-        server.nodes.frames = frames.toByteArray();
-    }
-
-    private String path(String object) {
-        return "/troupe/usage?namespace=" + namespace + "&object=" + object;
-    }
-
-    private static JsonNode asBob(String path) throws Exception {
-        HttpRequest request = server.request(path)
-                .header("Authorization", "Bearer " + ServerFixture.BOB_TOKEN)
-                .build();
-        return Json.read(
-                stranger.send(request, HttpResponse.BodyHandlers.ofString()).body());
-    }
-
-    /** Each as {@code METRIC LABELS VALUES}. */
-    private static List<String> series(JsonNode answer) {
-        assertThat(answer.has("series")).as("%s", answer).isTrue();
-        return answer.path("series")
-                .valueStream()
-                .map(each -> Json.text(each, "metric")
-                        + ' '
-                        + Json.texts(each.path("labels"))
-                        + ' '
-                        + each.path("points")
-                                .valueStream()
-                                .map(point -> point.path(1).asText())
-                                .toList())
-                .toList();
-    }
-
-    private void recordClaimAndRoute(long time) {
-        create("{'apiVersion':'apps/v1','kind':'Deployment','metadata':{'namespace':'" + namespace + "','name':'web'},"
-                + "'spec':{'selector':{'matchLabels':{'a':'b'}},'template':{'metadata':{'labels':{'a':'b'}},"
-                + "'spec':{'containers':[{'name':'c','image':'i'}]}}}}");
-        for (String name : List.of("b", "other")) {
-            create("{'apiVersion':'v1','kind':'Service','metadata':{'namespace':'%s','name':'%s'},"
-                            .formatted(namespace, name)
-                    + "'spec':{'clusterIP':'None','selector':{'a':'" + name + "'}}}");
-            record(
-                    time,
-                    UsageSource.of(UsageSource.Type.ROUTE, namespace, "Ingress/door", namespace + '/' + name),
-                    new UsagePoint()
-                            .add(Measure.MILLIS, 10_000)
-                            .add(Measure.REQUESTS, 50)
-                            .add(Measure.ERRORS, 5));
-            record(
-                    time,
-                    source(UsageSource.Type.CLAIM, name, 0, "data", ""),
-                    new UsagePoint().add(Measure.VOLUME_BYTES, 7));
-        }
-    }
-
+final class UsageTest extends UsageFixture {
     @Test
     void mergesTheStepsOfAWorkloadAndNamesMissingNodes() throws Exception {
         createNamespace();
@@ -238,8 +99,8 @@ final class UsageTest {
             record(base + i * 100L, container("a"), used(i, 1));
             record(base + i * 100L, container("b"), used(i * 10L, 1));
         }
-        List<String> objects = List.of(
-                "pod/a&since=" + Instant.ofEpochSecond(base + 200), "pod/b&since=1h", "deploy/web&since=1h");
+        List<String> objects =
+                List.of("pod/a&since=" + Instant.ofEpochSecond(base + 200), "pod/b&since=1h", "deploy/web&since=1h");
         List<JsonNode> answers = lines(String.join("&object=", objects));
         assertThat(answers).hasSize(3);
         assertThat(series(answers.getFirst())).contains("cpu [c, a] [0.002, 0.003]");
@@ -252,7 +113,8 @@ final class UsageTest {
         allow("get", "metrics.k8s.io", "pods", ",'resourceNames':['a']");
         assertThat(asBob(path("pod/a&object=pod/b")).path("code").asInt()).isEqualTo(403);
         assertThat(server.get(path("pod/a&since=1h&since=2h")).statusCode()).isEqualTo(400);
-        assertThat(server.get(path("pod/a" + "&object=pod/a".repeat(100))).statusCode()).isEqualTo(400);
+        assertThat(server.get(path("pod/a" + "&object=pod/a".repeat(100))).statusCode())
+                .isEqualTo(400);
     }
 
     @Test
@@ -261,7 +123,10 @@ final class UsageTest {
             record(
                     base,
                     source(UsageSource.Type.CLAIM, pod, 0, "data", ""),
-                    new UsagePoint().add(Measure.MILLIS, 10_000).add(Measure.FLUSHES, 500).add(Measure.FLUSH_MILLIS, 4000));
+                    new UsagePoint()
+                            .add(Measure.MILLIS, 10_000)
+                            .add(Measure.FLUSHES, 500)
+                            .add(Measure.FLUSH_MILLIS, 4000));
         }
         record(base, container("a"), used(1, 1));
         assertThat(series(server.json(path("deploy/web&metrics=flushes,flushing,flushesMeasured"))))
@@ -374,8 +239,7 @@ final class UsageTest {
         assertThat(explainKill("jvm", 3, 18).at("/diagnoses/0/text").asText())
                 .contains("512Mi (-Xmx), which cannot fit the limit");
         String why = "/troupe/why?namespace=" + namespace + "&object=pod/jvm";
-        assertThat(server.json(why + "&only=diagnoses"))
-                .isEqualTo(((ObjectNode) server.json(why)).retain("diagnoses"));
+        assertThat(server.json(why + "&only=diagnoses")).isEqualTo(((ObjectNode) server.json(why)).retain("diagnoses"));
         assertThat(server.get(why + "&only=logs").statusCode()).isEqualTo(400);
         assertThat(explainKill("other", 3, 18).has("diagnoses")).isFalse();
     }

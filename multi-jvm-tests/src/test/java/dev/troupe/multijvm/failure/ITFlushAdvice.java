@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES) // each step has a limit of its own
 class ITFlushAdvice {
+    /** With a grace period, a pod is gone only when its node has stopped it. */
     private static final String WRITER = """
             apiVersion: v1
             kind: PersistentVolumeClaim
@@ -39,7 +40,7 @@ class ITFlushAdvice {
               template:
                 metadata: {labels: {app: %1$s}}
                 spec:
-                  terminationGracePeriodSeconds: 0
+                  terminationGracePeriodSeconds: 1
                   volumes: [{name: data, persistentVolumeClaim: {claimName: %1$s}}]
                   containers:
                   - name: writer
@@ -72,8 +73,13 @@ class ITFlushAdvice {
     }
 
     private String place(String claim) {
+        return annotationOfVolume(claim, "place");
+    }
+
+    private String annotationOfVolume(String claim, String name) {
         String volume = kubectl.run("get", "pvc", claim, "-o", "jsonpath={.spec.volumeName}");
-        return kubectl.run("get", "pv", volume, "-o", "jsonpath={.metadata.annotations.local\\.troupe\\.dev/place}");
+        String path = "jsonpath={.metadata.annotations.local\\.troupe\\.dev/" + name + '}';
+        return kubectl.run("get", "pv", volume, "-o", path);
     }
 
     @Test
@@ -83,10 +89,14 @@ class ITFlushAdvice {
         kubectl.apply(WRITER.formatted("buffered", "", WRITES));
         kubectl.apply(WRITER.formatted("idle", "", "sleep 1000"));
         for (String claim : List.of("syncing", "unpooled", "buffered", "idle")) {
-            awaitTrue(claim + " is measured", () -> values(claim, "flushesMeasured").sum() > 0);
+            awaitTrue(
+                    claim + " is measured",
+                    () -> values(claim, "flushesMeasured").sum() > 0);
         }
         for (String claim : List.of("syncing", "unpooled", "buffered", "idle")) {
-            awaitTrue(claim + " is measured for a minute", () -> values(claim, "flushesMeasured").sum() > 65);
+            awaitTrue(
+                    claim + " is measured for a minute",
+                    () -> values(claim, "flushesMeasured").sum() > 65);
         }
         assertThat(List.of("syncing", "buffered", "idle")).map(this::place).containsOnly("btrfs");
         assertThat(values("unpooled", "flushes").max().orElseThrow()).isGreaterThan(5);
@@ -103,8 +113,14 @@ class ITFlushAdvice {
                 .findFirst()
                 .orElseThrow();
         kubectl.run(command.substring(command.indexOf("annotate")).split(" ", -1));
+        awaitTrue(
+                "the volume is set to leave the pool",
+                () -> annotationOfVolume("syncing", "pool").isEmpty());
         kubectl.run("scale", "deploy/syncing", "--replicas=0");
-        awaitTrue("its pod is gone", () -> kubectl.run("get", "pods", "-l", "app=syncing", "-o", "name").isEmpty());
+        awaitTrue(
+                "its pod is gone",
+                () -> kubectl.run("get", "pods", "-l", "app=syncing", "-o", "name")
+                        .isEmpty());
         kubectl.run("scale", "deploy/syncing", "--replicas=1");
         awaitTrue("the volume has left the pool", () -> place("syncing").equals("plain"));
         assertThat(troupe.run("advise", "deploy/syncing")).doesNotContain("Claim");

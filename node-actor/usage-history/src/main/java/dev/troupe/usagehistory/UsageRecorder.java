@@ -89,8 +89,8 @@ public final class UsageRecorder implements UsageStore {
                 }
             });
         }
-        Map<UsageSource, UsagePoint> points =
-                sampler.points(new UsageSampler.Reading(at, running, counters, machine, volumes, flushes, routes.get()));
+        Map<UsageSource, UsagePoint> points = sampler.points(
+                new UsageSampler.Reading(at, running, counters, machine, volumes, flushes, routes.get()));
         jvms.read(running, (pod, name) -> points.get(UsageSampler.source(UsageSource.Type.CONTAINER, pod, name)));
         files.append(at, points);
     }

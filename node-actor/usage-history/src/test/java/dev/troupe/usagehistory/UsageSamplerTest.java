@@ -94,8 +94,8 @@ final class UsageSamplerTest {
 
     private long requests(long second, long count) {
         Map<UsageSource, RouteCount> routes = Map.of(ROUTE, new RouteCount(count, 0));
-        return sampler.points(
-                        new UsageSampler.Reading(START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), Map.of(), routes))
+        return sampler.points(new UsageSampler.Reading(
+                        START.plusSeconds(second), Map.of(), Map.of(), null, Map.of(), Map.of(), routes))
                 .getOrDefault(ROUTE, new UsagePoint())
                 .get(Measure.REQUESTS);
     }

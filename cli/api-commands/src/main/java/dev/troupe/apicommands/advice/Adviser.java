@@ -98,7 +98,8 @@ public final class Adviser {
     private JsonNode diagnoses(StoredObject pod) {
         String name = pod.key().name();
         try {
-            return history.document("GET", "why", Map.of("namespace", namespace, "object", "pod/" + name, "only", "diagnoses"));
+            return history.document(
+                    "GET", "why", Map.of("namespace", namespace, "object", "pod/" + name, "only", "diagnoses"));
         } catch (IOException e) {
             warnings.accept("The advice lacks the answer of why for pod " + name + ": " + Failures.text(e));
             return Json.object();
@@ -113,8 +114,8 @@ public final class Adviser {
                     .orElse("");
             return volume.isEmpty() ? Optional.empty() : find("/api/v1/persistentvolumes/" + volume);
         } catch (IOException | IllegalStateException e) {
-            warnings.accept("Claim " + claim + " waits for flushes, but the advice cannot tell whether it is in the pool: "
-                    + Failures.text(e));
+            warnings.accept("Claim " + claim
+                    + " waits for flushes, but the advice cannot tell whether it is in the pool: " + Failures.text(e));
             return Optional.empty();
         }
     }

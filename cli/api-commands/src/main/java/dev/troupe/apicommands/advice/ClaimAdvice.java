@@ -20,8 +20,7 @@ final class ClaimAdvice {
      *
      * @param volumes finds the PersistentVolume of a claim
      */
-    static List<String> comments(
-            UsageReport usage, String namespace, Function<String, Optional<JsonNode>> volumes) {
+    static List<String> comments(UsageReport usage, String namespace, Function<String, Optional<JsonNode>> volumes) {
         List<String> claims = usage.series().stream()
                 .map(series -> series.labels().getOrDefault(Series.CLAIM, ""))
                 .distinct()

@@ -64,15 +64,15 @@ public record PresentPods(
     }
 
     private static Stream<JsonNode> containers(JsonNode podSpec) {
-        return Stream.of("initContainers", "containers").flatMap(list -> podSpec.path(list).valueStream());
+        return Stream.of("initContainers", "containers")
+                .flatMap(list -> podSpec.path(list).valueStream());
     }
 
     /** A few of them, first those in which the container has died. */
     private static Stream<StoredObject> like(List<StoredObject> pods, JsonNode template) {
         return pods.stream()
                 .filter(pod -> !pod.metadata().isTerminating())
-                .filter(pod -> containers(pod.view().path("spec"))
-                        .anyMatch(container -> isLike(container, template)))
+                .filter(pod -> containers(pod.view().path("spec")).anyMatch(container -> isLike(container, template)))
                 .sorted(Comparator.comparing(pod -> !hasDied(pod, Json.text(template, "name"))))
                 .limit(MAX_ASKED);
     }

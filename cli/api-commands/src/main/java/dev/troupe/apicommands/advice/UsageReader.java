@@ -53,7 +53,8 @@ public record UsageReader(Route route) {
             parameters.add(Map.entry("namespace", objects.getFirst().key().namespace()));
             parameters.add(Map.entry("metrics", metrics));
             for (StoredObject object : objects.subList(known, Math.min(objects.size(), known + OBJECTS_A_REQUEST))) {
-                parameters.add(Map.entry("object", object.key().resource() + '/' + object.key().name()));
+                parameters.add(Map.entry(
+                        "object", object.key().resource() + '/' + object.key().name()));
                 parameters.add(Map.entry("since", since.apply(object)));
             }
             route.get(parameters, answers::add);

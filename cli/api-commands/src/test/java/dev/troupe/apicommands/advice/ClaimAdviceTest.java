@@ -48,7 +48,8 @@ final class ClaimAdviceTest {
         assertThat(String.join("\n", comments(usage(20, 1800, 410, 0.62), "btrfs", "true")))
                 .startsWith("Claim data waited for flushes in 10 hours of the 50 hours that were measured:"
                         + " 410 a second, which took 62% of that time.")
-                .contains("kubectl annotate pvc data -n shop --overwrite local.troupe.dev/pool=false", "hold its writes");
+                .contains(
+                        "kubectl annotate pvc data -n shop --overwrite local.troupe.dev/pool=false", "hold its writes");
     }
 
     @ParameterizedTest(name = "{0}")

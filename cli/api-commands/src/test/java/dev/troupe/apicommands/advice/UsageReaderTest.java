@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class UsageReaderTest {
     private final List<StoredObject> workloads = IntStream.range(0, 30)
-            .mapToObj(i -> StoredObject.of(new ResourceKey(Resources.DEPLOYMENTS, "shop", "app-" + i), Json.object().set("metadata", Json.object())))
+            .mapToObj(i -> StoredObject.of(
+                    new ResourceKey(Resources.DEPLOYMENTS, "shop", "app-" + i),
+                    Json.object().set("metadata", Json.object())))
             .toList();
 
     @ParameterizedTest

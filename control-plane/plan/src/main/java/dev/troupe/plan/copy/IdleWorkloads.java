@@ -95,7 +95,8 @@ final class IdleWorkloads {
         String controller = dependent.header().controllerUid();
         if (controller.isEmpty()) {
             idle.values().stream()
-                    .filter(workload -> workload.key().namespace().equals(dependent.key().namespace()))
+                    .filter(workload ->
+                            workload.key().namespace().equals(dependent.key().namespace()))
                     .toList()
                     .forEach(this::wake);
         } else if (idle.get(controller) instanceof StoredObject owner) {

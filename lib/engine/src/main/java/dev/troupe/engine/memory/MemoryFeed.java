@@ -176,7 +176,9 @@ public final class MemoryFeed implements ChangeFeed {
                     controllerIndexes.computeIfAbsent(filter.resource(), _ -> new ControllerIndex(objects.values()));
             return new Listing(
                     head,
-                    index.ofControllerOrNone(controller).stream().filter(filter::test).toList());
+                    index.ofControllerOrNone(controller).stream()
+                            .filter(filter::test)
+                            .toList());
         }
         List<StoredObject> found = new ArrayList<>();
         // No name sorts before the exclamation mark.
