@@ -7,15 +7,15 @@ import dev.troupe.api.Json;
 import dev.troupe.httpserver.DialFailure;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
-import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.http.StreamResetException;
 import java.io.UncheckedIOException;
@@ -28,80 +28,76 @@ import java.util.concurrent.Flow;
 final class EndpointRequests {
     private static final int OK = 200;
 
-    /** An idle connection might lead to a node that has failed meanwhile, so it is kept only for a request that follows at once. */
-    private static final int KEEP_ALIVE_SECONDS = 1;
-
-    /** More than the searches that a node accepts at a time, so that none waits for a connection. */
-    private static final int POOLED_CONNECTIONS = 128;
-
     private final Vertx vertx;
     private final HttpClientAgent client;
+    private final IdleConnections idle;
 
-    EndpointRequests(Vertx vertx, HttpClientOptions options) {
+    EndpointRequests(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
-        this.client = vertx.createHttpClient(
-                new HttpClientOptions(options).setKeepAliveTimeout(KEEP_ALIVE_SECONDS),
-                new PoolOptions().setHttp1MaxSize(POOLED_CONNECTIONS));
+        this.client = client;
+        this.idle = new IdleConnections(vertx);
     }
 
     /**
-     * Sends a request on a connection of its own, which is closed with the response. Fails with the node's error, or in
+     * Sends a request on a connection of its own, which the caller closes. Fails with the node's error, or in
      * kube-apiserver's wording if the node cannot be reached.
      *
      * @param timeout how long a node that has accepted the request may take to start its response
      */
     Future<HttpClientResponse> request(HttpMethod method, StreamTarget.Node target, Duration timeout) {
-        HttpConnectOptions node = new HttpConnectOptions()
-                .setHost(target.host())
-                .setPort(target.port())
-                .setSsl(true);
-        return client.connect(node)
-                .compose(connection -> NodePeer.check(connection.sslSession(), target.name())
-                        .compose(known -> connection.request(options(method, target)))
-                        .compose(prepared -> send(prepared, timeout))
-                        .onSuccess(response -> response.end().onComplete(ended -> connection.close()))
-                        .onFailure(failure -> connection.close()))
-                .recover(failure -> Future.failedFuture(unreachable(target, failure)))
-                .compose(EndpointRequests::checked);
+        return connect(target).compose(connection -> request(connection, method, target, timeout));
     }
 
     /**
      * Streams the answer to a GET, on a connection that the previous one may have left. A recording sends one for each pod, and the
-     * handshakes would take most of its time. Fails as {@link #request}.
+     * handshakes would take most of its time. Fails as {@link #request(HttpMethod, StreamTarget.Node, Duration)}.
      */
-    Future<Flow.Publisher<ByteBuffer>> streamPooled(StreamTarget.Node target, Duration timeout) {
-        return client.request(options(HttpMethod.GET, target).setSsl(true))
-                .recover(failure -> Future.failedFuture(unreachable(target, failure)))
-                // All further steps are added on the event loop, before any part of the response can arrive.
-                .compose(prepared -> NodePeer.check(prepared.connection().sslSession(), target.name())
-                        .onFailure(stranger -> abandon(prepared))
-                        .compose(known -> send(prepared, timeout))
-                        .recover(failure -> Future.failedFuture(unreachable(target, failure)))
-                        .compose(EndpointRequests::checked)
-                        .map(RemoteLog::new));
+    Future<Flow.Publisher<ByteBuffer>> streamReusing(StreamTarget.Node target, Duration timeout) {
+        Promise<Flow.Publisher<ByteBuffer>> answer = Promise.promise();
+        // On the event loop, so that no part of the response can arrive before it has a handler.
+        vertx.runOnContext(begin -> idle.take(target)
+                .map(Future::succeededFuture)
+                .orElseGet(() -> connect(target))
+                .compose(connection -> request(connection, HttpMethod.GET, target, timeout)
+                        .<Flow.Publisher<ByteBuffer>>map(
+                                response -> new RemoteLog(response, () -> idle.keep(target, connection))))
+                .onComplete(answer));
+        return answer.future();
     }
 
-    /** Without a handler, Vert.x would log the end of the connection as an error. */
-    private static void abandon(HttpClientRequest unsent) {
-        unsent.exceptionHandler(closed -> {}).connection().close();
+    private Future<HttpClientConnection> connect(StreamTarget.Node target) {
+        HttpConnectOptions node = new HttpConnectOptions()
+                .setHost(target.host())
+                .setPort(target.port())
+                .setSsl(true);
+        return client.connect(node).recover(failure -> Future.failedFuture(unreachable(target, failure)));
     }
 
-    private static RequestOptions options(HttpMethod method, StreamTarget.Node target) {
-        return new RequestOptions()
+    private Future<HttpClientResponse> request(
+            HttpClientConnection connection, HttpMethod method, StreamTarget.Node target, Duration timeout) {
+        RequestOptions request = new RequestOptions()
                 .setMethod(method)
                 .setHost(Authority.bracketed(target.host()))
                 .setPort(target.port())
                 .setURI(target.uri())
                 .putHeader(StreamTarget.Node.REVISION_HEADER, Long.toString(target.revision()));
+        return NodePeer.check(connection.sslSession(), target.name())
+                .compose(known -> connection.request(request))
+                .compose(prepared -> send(prepared, timeout))
+                .onFailure(failure -> connection.close())
+                .recover(failure -> Future.failedFuture(unreachable(target, failure)))
+                .compose(EndpointRequests::checked);
     }
 
-    /** As {@link #request}, with the complete body. */
+    /** Sends a GET, and returns the complete body. */
     Future<Buffer> body(StreamTarget.Node target, Duration timeout) {
         return body(HttpMethod.GET, target, timeout);
     }
 
     Future<Buffer> body(HttpMethod method, StreamTarget.Node target, Duration timeout) {
-        return request(method, target, timeout).compose(HttpClientResponse::body);
+        return request(method, target, timeout)
+                .compose(response -> response.body()
+                        .eventually(() -> response.request().connection().close()));
     }
 
     private Future<HttpClientResponse> send(HttpClientRequest request, Duration timeout) {
@@ -120,7 +116,9 @@ final class EndpointRequests {
         if (response.statusCode() == OK) {
             return Future.succeededFuture(response);
         }
-        return response.body().compose(body -> Future.failedFuture(refusal(response.statusCode(), body)));
+        return response.body()
+                .eventually(() -> response.request().connection().close())
+                .compose(body -> Future.failedFuture(refusal(response.statusCode(), body)));
     }
 
     /** The node's own error, if the response comes from a node. */

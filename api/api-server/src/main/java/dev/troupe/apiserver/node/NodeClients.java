@@ -46,7 +46,7 @@ public final class NodeClients {
         this.clock = clock;
         HttpClientOptions options = new HttpClientOptions();
         secure(options);
-        this.requests = new EndpointRequests(vertx, options);
+        this.requests = new EndpointRequests(vertx, vertx.createHttpClient(options));
     }
 
     /** Access to the pods of every node. */

@@ -14,14 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class RemoteLog implements Flow.Publisher<ByteBuffer> {
     private final HttpClientResponse response;
+    private final Runnable release;
     private final Context context;
     private Flow.@Nullable Subscriber<? super ByteBuffer> subscriber;
     private boolean complete;
     private boolean over;
     private @Nullable Throwable broken;
 
-    /** Call this on the connection's event loop as soon as the response arrives. */
-    RemoteLog(HttpClientResponse response) {
+    /**
+     * Call this on the connection's event loop as soon as the response arrives.
+     *
+     * @param release closes or keeps the connection after the whole response has been read
+     */
+    RemoteLog(HttpClientResponse response, Runnable release) {
+        this.release = release;
         this.response = response;
         this.context = Vertx.currentContext();
         response.pause();
@@ -65,11 +71,13 @@ final class RemoteLog implements Flow.Publisher<ByteBuffer> {
         }
     }
 
-    /** The reset of an unfinished response closes its connection, which tells the node to stop. */
+    /** Closing the connection of an unfinished response tells the node to stop. */
     private void finish() {
         over = true;
-        if (!complete) {
-            response.request().reset();
+        if (complete) {
+            release.run();
+        } else {
+            response.request().connection().close();
         }
     }
 

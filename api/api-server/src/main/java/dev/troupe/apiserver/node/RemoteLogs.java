@@ -17,16 +17,17 @@ final class RemoteLogs {
         this.endpoints = endpoints;
     }
 
-    /** Streams the log; fails as {@link EndpointRequests#request}. */
+    /** Streams the log; fails with the node's error. */
     CompletionStage<Flow.Publisher<ByteBuffer>> open(HttpMethod method, StreamTarget.Node target) {
         return endpoints
                 .request(method, target, TIMEOUT)
-                .<Flow.Publisher<ByteBuffer>>map(RemoteLog::new)
+                .<Flow.Publisher<ByteBuffer>>map(
+                        response -> new RemoteLog(response, response.request().connection()::close))
                 .toCompletionStage();
     }
 
     /** As {@link #open}, for a search. Many of these may follow each other. */
     CompletionStage<Flow.Publisher<ByteBuffer>> search(StreamTarget.Node target) {
-        return endpoints.streamPooled(target, TIMEOUT).toCompletionStage();
+        return endpoints.streamReusing(target, TIMEOUT).toCompletionStage();
     }
 }
