@@ -36,6 +36,7 @@ final class FilledCluster implements AutoCloseable {
     private final Path directory;
     private final boolean spread;
     private int deployments;
+    private int newestImage = 2;
 
     /** @param spread whether each further Deployment has a namespace of its own. Otherwise all are in {@code bulk} */
     FilledCluster(ClusterShell shell, Path directory, boolean spread) {
@@ -81,7 +82,7 @@ final class FilledCluster implements AutoCloseable {
 
     /** Begins a rollout of all Deployments but those of {@code shop}. */
     void beginRollout() throws IOException {
-        apply(apps(0, 3));
+        apply(apps(0, ++newestImage));
     }
 
     void awaitRollouts() throws IOException, InterruptedException {

@@ -70,16 +70,32 @@ final class HistoryBenchmark implements Callable<Integer> {
                     .forEach(HistoryBenchmark::printCost);
             measure(OF_ALL, 2, shell, nodes).forEach(HistoryBenchmark::printCost);
 
-            cluster.beginRollout();
-            Map<String, Cost> busy = measure(OF_SHOP, 1, shell, nodes);
-            Map<String, Cost> preferred = measure(WITH_PRIORITY, OF_SHOP, 1, shell, nodes);
-            boolean wasBusy = cluster.isRollingOut();
+            Map<String, Cost> busy = measureInRollouts("", cluster, shell, nodes);
+            Map<String, Cost> preferred = measureInRollouts(WITH_PRIORITY, cluster, shell, nodes);
             large.forEach((command, atRest) -> printRollout(
                     command, atRest, busy.getOrDefault(command, atRest), preferred.getOrDefault(command, atRest)));
             cluster.awaitRollouts();
-            print("history rollout_outlasted_questions=%s lost_nodes=%d", wasBusy, cluster.lostNodes());
+            print("history lost_nodes=%d", cluster.lostNodes());
         }
         return 0;
+    }
+
+    /** A command that has outlasted its rollout runs again, at the beginning of the next one. */
+    private static Map<String, Cost> measureInRollouts(
+            String prefix, FilledCluster cluster, ClusterShell shell, BenchCluster nodes) throws IOException {
+        Map<String, Cost> costs = new LinkedHashMap<>();
+        for (String command : OF_SHOP) {
+            if (!cluster.isRollingOut()) {
+                cluster.beginRollout();
+            }
+            Map<String, Cost> cost = measure(prefix, List.of(command), 1, shell, nodes);
+            if (!cluster.isRollingOut()) {
+                cluster.beginRollout();
+                cost = measure(prefix, List.of(command), 1, shell, nodes);
+            }
+            costs.putAll(cost);
+        }
+        return costs;
     }
 
     private static Map<String, Cost> measure(List<String> commands, int rounds, ClusterShell shell, BenchCluster nodes)
