@@ -58,6 +58,7 @@ final class ClaimAdvice {
                 "    kubectl annotate pvc " + claim + " -n " + namespace + " --overwrite " + VolumeHome.POOL + "=false",
                 "  Then " + restart,
                 "  It keeps its size limit. But a snapshot or backup can then hold its writes while all data is read, a snapshot",
-                "  needs room for all data, and a move stops its pods while all data is compared.");
+                "  needs room for all data, and a move stops its pods while all data is compared.",
+                "  A new claim of a class for plain directories is faster still, but has no size limit, and snapshots only while nothing writes.");
     }
 }
