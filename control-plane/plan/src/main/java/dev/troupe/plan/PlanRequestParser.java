@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Checks the body of a request field by field, so that a refusal names the field and never quotes a Secret. */
 final class PlanRequestParser {
     private static final int MAX_OBJECTS = 2_000;
-    private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose");
+    private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose", "holdOtherRollouts");
 
     /** A parsed value needs up to a hundred bytes, however short its text is. */
     private static final long MAX_TOKENS =
@@ -59,11 +59,19 @@ final class PlanRequestParser {
                 objects,
                 nodes(request, "drain"),
                 nodes(request, "lose"),
-                namespace.isEmpty() ? "default" : namespace);
+                namespace.isEmpty() ? "default" : namespace,
+ flag(request, "holdOtherRollouts"));
         if (objects.isEmpty() && parsed.drain().isEmpty() && parsed.lose().isEmpty()) {
             throw ApiException.badRequest("the request must have objects, drain or lose");
         }
         return parsed;
+    }
+
+    private static boolean flag(JsonNode request, String field) {
+        if (request.hasNonNull(field) && !request.path(field).isBoolean()) {
+            throw ApiException.badRequest(field + ": must be true or false");
+        }
+        return request.path(field).asBoolean();
     }
 
     private static Stream<JsonNode> list(JsonNode request, String field) {

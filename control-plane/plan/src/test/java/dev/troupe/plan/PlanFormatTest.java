@@ -58,7 +58,7 @@ class PlanFormatTest {
 
     @Test
     void theServerReadsTheRequestThatTheCommandWrites() throws IOException {
-        PlanRequest request = new PlanRequest("", List.of(), List.of("a"), List.of(), "shop");
+        PlanRequest request = new PlanRequest("", List.of(), List.of("a"), List.of(), "shop", false);
         assertThat(Json.mapper().writeValueAsString(request)).isEqualTo("""
                 {"fieldManager":"","objects":[],"drain":["a"],"lose":[],"namespace":"shop"}""");
         assertThat(PlanRequestParser.parse(Json.mapper().writeValueAsBytes(request)))

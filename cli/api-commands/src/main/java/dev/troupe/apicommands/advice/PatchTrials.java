@@ -55,6 +55,8 @@ public final class PatchTrials {
         // A manager that owns no field removes none, so that the apply acts as a patch.
         ObjectNode request = Json.object().put("fieldManager", "troupe-advise");
         request.put("namespace", patches.getFirst().namespace());
+        // In a copy, a large rollout elsewhere would take much longer than the trial itself.
+        request.put("holdOtherRollouts", true);
         patches.forEach(each -> request.withArray("objects").add(each.manifest()));
         return request;
     }

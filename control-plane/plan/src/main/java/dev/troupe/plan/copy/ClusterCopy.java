@@ -1,5 +1,6 @@
 package dev.troupe.plan.copy;
 
+import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.admission.dynamic.HookTable;
@@ -73,8 +74,12 @@ public final class ClusterCopy implements AutoCloseable {
     private Instant lastChange;
     private int newPods;
 
-    /** Copies the cluster as it is now. */
-    public ClusterCopy(CopyParts parts, CopyLimits limits) {
+    /**
+     * Copies the cluster as it is now.
+     *
+     * @param holdsRollouts tells the namespaces whose unfinished Deployments and ReplicaSets stay as they are
+     */
+    public ClusterCopy(CopyParts parts, CopyLimits limits, Predicate<String> holdsRollouts) {
         this.config = parts.config();
         this.limits = limits;
         this.actors = new SimulatedActors(parts.clock().instant(), limits.time(), System::nanoTime);
@@ -109,7 +114,7 @@ public final class ClusterCopy implements AutoCloseable {
                 new CopyControllers.Start(QuotaLedger.create(context, kinds, () -> Instant.EPOCH), quotas::connect));
         SingletonTable.ofCopy(config, kinds, SingletonSpec.Scope.PLANS)
                 .forEach(singleton -> start(singleton.behavior().apply(context)));
-        startControllers(parts.controllers().apply(kinds));
+        startControllers(parts.controllers().apply(kinds), holdsRollouts);
         for (String resource : List.of(Resources.PODS, Resources.PERSISTENT_VOLUME_CLAIMS, Resources.NODES)) {
             feed.subscribe(FeedFilter.of(resource), feed.head(), this::changed);
         }
@@ -121,8 +126,8 @@ public final class ClusterCopy implements AutoCloseable {
     }
 
     /** @param controllers by resource */
-    private void startControllers(Map<String, Controller> controllers) {
-        IdleWorkloads idle = new IdleWorkloads(feed, workload -> {
+    private void startControllers(Map<String, Controller> controllers, Predicate<String> holdsRollouts) {
+        IdleWorkloads idle = new IdleWorkloads(feed, holdsRollouts, workload -> {
             ResourceKey key = workload.key();
             Controller controller = Objects.requireNonNull(controllers.get(key.resource()));
             actors.tell(new CopyControllers.Follow(key, workload, controller, context));

@@ -1,5 +1,6 @@
 package dev.troupe.plan.copy;
 
+import java.util.function.Predicate;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.WorkloadReadiness;
 import dev.troupe.protocol.feed.Change;
@@ -25,10 +26,16 @@ final class IdleWorkloads {
     /** By uid. */
     private final Map<String, StoredObject> idle = new LinkedHashMap<>();
 
+    /** The uids of workloads that have work to do, but whose controllers never start. */
+    private final Set<String> held = new HashSet<>();
+
     private final Consumer<StoredObject> start;
 
-    /** @param start starts the controller of a workload when an object that it controls or may adopt has changed */
-    IdleWorkloads(ChangeFeed feed, Consumer<StoredObject> start) {
+    /**
+     * @param holdsRollouts tells the namespaces in which a workload that is not idle is held
+     * @param start starts the controller of a workload when an object that it controls or may adopt has changed
+     */
+    IdleWorkloads(ChangeFeed feed, Predicate<String> holdsRollouts, Consumer<StoredObject> start) {
         this.start = start;
         Map<String, List<StoredObject>> byController = new HashMap<>();
         Set<String> namespacesWithOrphans = new HashSet<>();
@@ -48,6 +55,8 @@ final class IdleWorkloads {
                 if (!namespacesWithOrphans.contains(workload.key().namespace())
                         && isIdle(workload, byController.getOrDefault(uid, List.of()))) {
                     idle.put(uid, workload);
+                } else if (holdsRollouts.test(workload.key().namespace())) {
+                    held.add(uid);
                 }
             }
         }
@@ -74,10 +83,10 @@ final class IdleWorkloads {
         return new WorkloadReadiness(workload.kind(), workload.view());
     }
 
-    /** Whether this is the state in which a workload is idle. Any other state ends that, and the caller must start its controller. */
+    /** Whether a workload is held, or this is the state in which it is idle. Any other state ends that, and the caller must start its controller. */
     synchronized boolean staysIdle(StoredObject object) {
         String uid = object.header().uid();
-        if (object.equals(idle.get(uid))) {
+        if (held.contains(uid) || object.equals(idle.get(uid))) {
             return true;
         }
         idle.remove(uid);

@@ -40,7 +40,7 @@ final class IdleWorkloadsTest {
     }
 
     private IdleWorkloads copy() {
-        return new IdleWorkloads(feed, workload -> started.add(workload.key()));
+        return new IdleWorkloads(feed, _ -> false, workload -> started.add(workload.key()));
     }
 
     private List<ResourceKey> idle(IdleWorkloads workloads) {
@@ -69,6 +69,18 @@ final class IdleWorkloadsTest {
         put(new ResourceKey(Resources.PODS, "shop", "orphan"), "Pod", "", READY);
         assertThat(started).containsExactlyInAnyOrder(DEPLOYMENT, SET);
         assertThat(idle(copy())).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedWorkloadIsHeldOnlyInTheChosenNamespaces() {
+        put(POD, "Pod", "web-1", "'status':{}");
+        assertThat(idle(new IdleWorkloads(feed, "other"::equals, _ -> {}))).isEmpty();
+
+        IdleWorkloads holding = new IdleWorkloads(feed, "shop"::equals, workload -> started.add(workload.key()));
+        put(POD, "Pod", "web-1", READY);
+
+        assertThat(idle(holding)).containsExactly(DEPLOYMENT, SET);
+        assertThat(started).isEmpty();
     }
 
     @Test
