@@ -77,7 +77,8 @@ public final class ClusterPlanner implements Planner {
         loss.authorize(parts.feed());
         Predicate<ResourceKey> readable = key -> manifests.applied().contains(key) || rights.mayRead(key);
 
-        Predicate<String> holdsRollouts = namespace -> request.holdOtherRollouts() && !namespace.equals(request.namespace());
+        Predicate<String> holdsRollouts =
+                namespace -> request.holdOtherRollouts() && !namespace.equals(request.namespace());
 
         try (ClusterCopy copy = new ClusterCopy(parts, limits, holdsRollouts)) {
             // What the cluster would do anyway does not follow from the change.

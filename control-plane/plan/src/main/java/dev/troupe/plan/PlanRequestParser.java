@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /** Checks the body of a request field by field, so that a refusal names the field and never quotes a Secret. */
 final class PlanRequestParser {
     private static final int MAX_OBJECTS = 2_000;
-    private static final Set<String> FIELDS = Set.of("objects", "namespace", "fieldManager", "drain", "lose", "holdOtherRollouts");
+    private static final Set<String> FIELDS =
+            Set.of("objects", "namespace", "fieldManager", "drain", "lose", "holdOtherRollouts");
 
     /** A parsed value needs up to a hundred bytes, however short its text is. */
     private static final long MAX_TOKENS =
@@ -60,7 +61,7 @@ final class PlanRequestParser {
                 nodes(request, "drain"),
                 nodes(request, "lose"),
                 namespace.isEmpty() ? "default" : namespace,
- flag(request, "holdOtherRollouts"));
+                flag(request, "holdOtherRollouts"));
         if (objects.isEmpty() && parsed.drain().isEmpty() && parsed.lose().isEmpty()) {
             throw ApiException.badRequest("the request must have objects, drain or lose");
         }

@@ -61,7 +61,8 @@ final class PlannedCluster implements AutoCloseable {
                                         .services()))
                 .forEach(empty::create);
         Authorizer nobody = new Authorizer(Set.of(), empty, new RbacIndex(empty));
-        this.cluster = new ClusterCopy(parts(empty, Kinds.builtIn(), nobody, InstantSource.system()), LIMITS, _ -> false);
+        this.cluster =
+                new ClusterCopy(parts(empty, Kinds.builtIn(), nobody, InstantSource.system()), LIMITS, _ -> false);
         this.authorizer = new Authorizer(Set.of(UserInfo.MASTERS), cluster.feed(), new RbacIndex(cluster.feed()));
         create("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
         for (int i = 1; i <= nodes; i++) {

@@ -105,7 +105,8 @@ public final class PlanCommand implements Callable<Integer> {
         String defaultNamespace = namespace.isEmpty() ? found.context().namespace() : namespace;
         JsonNode answer = from == null
                 ? PlanClient.plan(
-                        found.credentials(), new PlanRequest(fieldManager, objects, drain, lose, defaultNamespace, false))
+                        found.credentials(),
+                        new PlanRequest(fieldManager, objects, drain, lose, defaultNamespace, false))
                 : new NamespaceMove(
                                 Credentials.read(from),
                                 found.credentials(),

@@ -1,6 +1,5 @@
 package dev.troupe.plan.copy;
 
-import java.util.function.Predicate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.Config;
 import dev.troupe.admission.dynamic.HookTable;
@@ -37,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**

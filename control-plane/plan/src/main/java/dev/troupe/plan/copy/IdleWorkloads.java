@@ -1,6 +1,5 @@
 package dev.troupe.plan.copy;
 
-import java.util.function.Predicate;
 import dev.troupe.api.Resources;
 import dev.troupe.api.view.WorkloadReadiness;
 import dev.troupe.protocol.feed.Change;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The ReplicaSets and Deployments of a copy whose controllers have nothing to do. Most workloads of a cluster stay so during a plan.

@@ -12,5 +12,9 @@ import java.util.List;
  * @param holdOtherRollouts whether the unfinished Deployments and ReplicaSets of other namespaces stay as they are
  */
 public record PlanRequest(
-        String fieldManager, List<ObjectNode> objects, List<String> drain, List<String> lose, String namespace,
- @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean holdOtherRollouts) {}
+        String fieldManager,
+        List<ObjectNode> objects,
+        List<String> drain,
+        List<String> lose,
+        String namespace,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean holdOtherRollouts) {}
