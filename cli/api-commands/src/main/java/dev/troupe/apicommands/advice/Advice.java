@@ -30,6 +30,7 @@ public final class Advice {
     private final List<String> aboutClaims = new ArrayList<>();
     private final ObjectNode changes = Json.object();
     private boolean lowers;
+    private boolean needsAttention;
     private boolean isRefused;
 
     /** @param answer the workload's week, from {@link UsageReader#ofWorkloads} */
@@ -44,8 +45,9 @@ public final class Advice {
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : pod.path(list)) {
                 ContainerAdvice advice = new ContainerAdvice(container, usage, pods, limitRanges, comments);
-                advice.entry().ifPresent(entry -> changes.withArray(list).add(entry));
+                advice.entry(namespace()).ifPresent(entry -> changes.withArray(list).add(entry));
                 lowers |= advice.lowers();
+                needsAttention |= advice.needsAttention();
             }
         }
     }
@@ -108,6 +110,8 @@ public final class Advice {
         List<String> all = new ArrayList<>(comments);
         if (isRefused) {
             all.add("The patch would fail, and is left out.");
+        } else if (!hasPatch() && needsAttention) {
+            all.add("No patch is known to mend this, so the trouble above remains.");
         } else if (!hasPatch()) {
             all.add(aboutClaims.isEmpty() ? "No change is advised." : "No change of its containers is advised.");
         }

@@ -7,7 +7,6 @@ import dev.troupe.api.quantity.Quantity;
 import dev.troupe.apicommands.access.Columns;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.DeathCause;
-import dev.troupe.protocol.usage.JavaOptions;
 import dev.troupe.protocol.usage.UsageReport;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /** The advice for one container of a workload. */
 final class ContainerAdvice {
@@ -29,7 +29,8 @@ final class ContainerAdvice {
     private final boolean complete;
     private final Sizing cpu;
     private final Sizing memory;
-    private final ObservedJvm jvm;
+    private final List<UsageLine> week;
+    private final MemoryAdvice ofMemory;
     private final Observed used;
     private final Set<DeathCause> causes;
     private boolean lowers;
@@ -52,29 +53,34 @@ final class ContainerAdvice {
         this.cpu = sizing("cpu", Quantity::milliValue);
         this.memory = sizing("memory", Quantity::value);
         List<UsageLine> own = pods.usage(container);
-        this.jvm = ObservedJvm.of(own, container, memory.limit());
-        this.used = Observed.of(jvm.relevant(UsageLine.of(usage, name), own), cpu.limit());
-        this.causes = pods.causes(container);
+        ObservedJvm jvm = ObservedJvm.of(own, container, memory.limit());
+        this.week = UsageLine.of(usage, name);
+        this.used = Observed.of(jvm.relevant(week, own), cpu.limit());
+        List<Diagnosis> diagnoses = pods.diagnoses(container, jvm.isRead());
+        this.causes = diagnoses.stream().map(Diagnosis::cause).collect(Collectors.toSet());
+        this.ofMemory = new MemoryAdvice(container, jvm, memory, diagnoses);
     }
 
     /** Adds the comments, and returns the container's entry in the patch; none if nothing changes. */
-    Optional<ObjectNode> entry() {
-        Optional<HeapRemedy> remedy = HeapRemedy.of(jvm, memory.limit(), causes);
+    Optional<ObjectNode> entry(String namespace) {
         boolean isMeasured = used.memoryBytes() > 0 || used.oomKills() > 0;
         comments.add("Container " + name
                 + (isMeasured
                         ? " was measured for " + extent(used.measured())
                         : " was not measured in the last 7 days."));
-        if (!isMeasured && remedy.isEmpty() && causes.isEmpty()) {
+        if (!isMeasured && !ofMemory.hasRemedy() && causes.isEmpty()) {
             return Optional.empty();
         }
         Sizing newCpu = bounded(advisedCpu(), "cpu", Quantity::milliValue, 1);
-        Sizing wanted =
-                remedy.map(each -> memory.withLimit(each.limit())).orElseGet(() -> memory.forMemory(used, complete));
-        Sizing newMemory = bounded(wanted, "memory", Quantity::value, Sizing.MIB);
+        Sizing newMemory = ofMemory.decide(
+                memory.forMemory(used, complete),
+                wanted -> bounded(wanted, "memory", Quantity::value, Sizing.MIB),
+                week,
+                namespace);
         table(newCpu, newMemory);
         lowers = isLower(newCpu, cpu) || isLower(newMemory, memory);
-        remedy.ifPresent(each -> changeHeap(each.within(newMemory.limit(), jvm)));
+        ofMemory.comments().forEach(comment -> comments.add("  " + comment));
+        edits.setAll(ofMemory.edits());
         explainOtherCauses();
         ObjectNode changes = Json.object();
         putResource(changes, "cpu", cpu, newCpu, CORES);
@@ -95,6 +101,11 @@ final class ContainerAdvice {
         return lowers;
     }
 
+    /** Whether {@link #entry} has named a trouble that the user has to look at, also without a patch. */
+    boolean needsAttention() {
+        return ofMemory.needsAttention();
+    }
+
     /** A JVM that collects all the time is throttled too, and needs no more CPU once its heap is large enough. */
     private boolean wasTooSlow() {
         return causes.contains(DeathCause.THROTTLED) && !causes.contains(DeathCause.HEAP_FULL);
@@ -102,20 +113,6 @@ final class ContainerAdvice {
 
     private Sizing advisedCpu() {
         return wasTooSlow() ? cpu.withLimit(2 * cpu.limit()) : cpu.forCpu(used, complete);
-    }
-
-    private void changeHeap(HeapRemedy remedy) {
-        comments.add("  " + remedy.reason());
-        boolean staysAsItIs = remedy.heap() == 0 || (remedy.heap() == jvm.heap() && jvm.option() > 0);
-        if (!staysAsItIs) {
-            ObjectNode heap = ContainerEdits.heap(container, jvm.option(), remedy.heap());
-            edits.setAll(heap);
-            comments.add(
-                    heap.isEmpty()
-                            ? "  Set -Xmx to " + HeapRemedy.size(remedy.heap()) + " yourself, because "
-                                    + JavaOptions.OVERRIDES + " is not in the template."
-                            : "  The patch sets the heap to " + HeapRemedy.size(remedy.heap()) + '.');
-        }
     }
 
     private void explainOtherCauses() {

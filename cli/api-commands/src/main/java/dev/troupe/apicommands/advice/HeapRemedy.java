@@ -19,19 +19,19 @@ record HeapRemedy(long heap, long limit, String reason) {
     private static final int ROOM_FOR_GARBAGE = 2;
 
     /** Empty if neither the heap nor its fit is the trouble. */
-    static Optional<HeapRemedy> of(ObservedJvm jvm, long limit, Set<DeathCause> causes) {
+    static Optional<HeapRemedy> of(ObservedJvm jvm, long limit, Set<DeathCause> causes, HeapEditor editor) {
         if (causes.contains(DeathCause.HEAP_FULL)) {
-            return Optional.of(forFullHeap(jvm, limit));
+            return Optional.of(forFullHeap(jvm, limit, editor));
         }
         boolean wasKilled = causes.contains(DeathCause.HEAP_TOO_LARGE) || causes.contains(DeathCause.LIMIT_NOT_SEEN);
         boolean willBeKilled = jvm.isRead() && jvm.fit().cannotFit(jvm.heap(), limit);
         boolean hasMargin = jvm.heap() > 0 && jvm.fit().limitFor(jvm.heap()) <= limit;
         return limit > 0 && (wasKilled || willBeKilled) && !hasMargin
-                ? Optional.of(forLargeHeap(jvm, limit))
+                ? Optional.of(forLargeHeap(jvm, limit, editor))
                 : Optional.empty();
     }
 
-    private static HeapRemedy forFullHeap(ObservedJvm jvm, long limit) {
+    private static HeapRemedy forFullHeap(ObservedJvm jvm, long limit, HeapEditor editor) {
         String doubt =
                 " It is not known how much the program needs. If the larger heap fills too, look for a leak with troupe jvm heap.";
         if (jvm.heap() == 0) {
@@ -43,19 +43,22 @@ record HeapRemedy(long heap, long limit, String reason) {
                             + doubt);
         }
         long heap = roundUp(2 * jvm.heap());
+        // A start script may demand all the memory that lies beside the heap now, as Paketo's does.
+        long withSameDistance = roundUp(limit + editor.roomFor(heap - jvm.heap()));
         return new HeapRemedy(
                 heap,
-                limit == 0 ? 0 : limitFor(jvm, heap, limit),
+                limit == 0 ? 0 : limitFor(jvm, heap, withSameDistance),
                 "The heap of " + size(jvm.heap()) + " was full, so it is doubled." + doubt);
     }
 
-    private static HeapRemedy forLargeHeap(ObservedJvm jvm, long limit) {
+    private static HeapRemedy forLargeHeap(ObservedJvm jvm, long limit, HeapEditor editor) {
         long fitting = Math.max(SMALLEST_HEAP, roundDown(jvm.fit().heapFor(limit)));
         long needed = roundUp(ROOM_FOR_GARBAGE * jvm.survived());
         String trouble =
                 (jvm.heap() == 0 ? "The heap" : "The heap of " + size(jvm.heap())) + " is too large for the limit. ";
         String survivors = "Up to " + size(jvm.survived()) + " have survived garbage collections, so ";
-        if (jvm.survived() > 0 && needed <= fitting && fitting < jvm.heap()) {
+        boolean suffices = jvm.survived() > 0 && needed <= fitting && fitting < jvm.heap();
+        if (suffices && editor.set(fitting) instanceof HeapEditor.Fields) {
             return new HeapRemedy(
                     fitting, limitFor(jvm, fitting, limit), trouble + survivors + "a smaller heap suffices.");
         }
@@ -68,21 +71,32 @@ record HeapRemedy(long heap, long limit, String reason) {
                     trouble
                             + "The JVM has not seen its limit, so -Xmx is set. It is not known whether the program needs more than this.");
         }
-        String evidence = jvm.survived() > 0
-                ? survivors + "the limit is raised to fit the heap."
-                : "No reading shows how much of it the program needs, so the limit is raised to fit all of it. If it needs little, -Xmx"
-                        + fitting / Sizing.MIB + "m fits the present limit.";
+        String options = String.join(" ", editor.lastOptions(fitting));
+        String hint = jvm.fit().cannotFit(fitting, limit) || fitting >= jvm.heap()
+                ? ""
+                : " If it needs little, the present limit suffices with these as its last options: " + options;
+        String evidence;
+        if (suffices) {
+            evidence = "It is not known that it starts with a smaller one, so the limit is raised to fit the heap." + hint;
+        } else if (jvm.survived() > 0) {
+            evidence = survivors + "the limit is raised to fit the heap.";
+        } else {
+            evidence = "No reading shows how much of it the program needs, so the limit is raised to fit all of it." + hint;
+        }
         return new HeapRemedy(jvm.heap(), limitFor(jvm, jvm.heap(), limit), trouble + evidence);
     }
 
     /** The same remedy under a lower limit, which a LimitRange demands. A heap that was to grow does not shrink. */
-    HeapRemedy within(long allowedLimit, ObservedJvm jvm) {
+    HeapRemedy within(long allowedLimit, long presentLimit, ObservedJvm jvm, HeapEditor editor) {
         if (allowedLimit >= limit) {
             return this;
         }
-        long fitting = Math.max(
-                heap > jvm.heap() ? jvm.heap() : SMALLEST_HEAP,
-                roundDown(jvm.fit().heapFor(allowedLimit)));
+        long fitting = Math.max(SMALLEST_HEAP, roundDown(jvm.fit().heapFor(allowedLimit)));
+        if (heap > jvm.heap()) {
+            double share = (double) (allowedLimit - presentLimit) / editor.roomFor(heap - jvm.heap());
+            long withSameDistance = roundDown(jvm.heap() + (long) (share * (heap - jvm.heap())));
+            fitting = Math.max(jvm.heap(), Math.min(fitting, withSameDistance));
+        }
         return new HeapRemedy(
                 Math.min(heap, fitting), allowedLimit, reason + " But the LimitRange leaves no room for all of that.");
     }

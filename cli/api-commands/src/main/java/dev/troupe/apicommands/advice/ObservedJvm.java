@@ -20,12 +20,19 @@ import java.util.stream.DoubleStream;
  * @param heap the size to which its heap may grow
  * @param option the value of {@code -Xmx}
  * @param survived the largest amount that has survived garbage collections, which is at least what the program has used
+ * @param leastCommitted the smallest size of its heap, which is at least {@code -Xms}
  */
-record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFit fit) {
-    static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace";
+record ObservedJvm(boolean isRead, long heap, long option, long survived, long leastCommitted, HeapFit fit) {
+    static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace,restarts";
 
     /** With fewer readings, a JVM that has not come near its limit may only have been starting. */
     private static final int ENOUGH_SECONDS = 20;
+
+    /** The serial and the parallel collector keep old objects in two thirds of the heap. */
+    private static final double NEARLY_FULL = 0.6;
+
+    /** Sizes are rounded, so a doubled heap is not exactly twice as large. */
+    private static final double ABOUT = 0.1;
 
     /** @param own the series of the pods that run the container as its spec has it now */
     static ObservedJvm of(List<UsageLine> own, JsonNode container, long limit) {
@@ -37,7 +44,7 @@ record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFi
                 metric -> (long) values.apply(metric).max().orElse(0);
         if (peak.applyAsLong("heapMax") == 0) {
             long inSpec = JavaOptions.inSpec(container).heapBytes();
-            return new ObservedJvm(false, inSpec, inSpec, 0, new HeapFit(0, 0));
+            return new ObservedJvm(false, inSpec, inSpec, 0, 0, new HeapFit(0, 0));
         }
         long memory = peak.applyAsLong("memory");
         long committed = peak.applyAsLong("heapCommitted");
@@ -47,7 +54,31 @@ record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFi
                 peak.applyAsLong("heapMax"),
                 peak.applyAsLong("heapOption"),
                 isTelling ? peak.applyAsLong("heapSurvived") : 0,
+                (long) values.apply("heapCommitted").min().orElse(0),
                 new HeapFit(peak.applyAsLong("metaspace"), committed == 0 ? 0 : Math.max(0, memory - committed)));
+    }
+
+    /** Whether a pod of the week had about half of this heap, and restarted or nearly filled it. */
+    boolean hasFilledHalfThisHeap(List<UsageLine> week) {
+        Map<String, Map<Long, Double>> heaps = heapsByPod(week);
+        for (UsageLine line : week) {
+            for (Map.Entry<Long, Double> point : line.points().entrySet()) {
+                double earlier = heaps.getOrDefault(line.pod(), Map.of()).getOrDefault(point.getKey(), 0.0);
+                boolean wasIll = line.metric().equals("restarts")
+                        ? point.getValue() > 0
+                        : line.metric().equals("heapSurvived") && point.getValue() >= earlier * NEARLY_FULL;
+                if (wasIll && Math.abs(earlier - heap / 2.0) < heap * ABOUT) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static Map<String, Map<Long, Double>> heapsByPod(List<UsageLine> week) {
+        return week.stream()
+                .filter(line -> line.metric().equals("heapMax"))
+                .collect(Collectors.toMap(UsageLine::pod, UsageLine::points));
     }
 
     /**
@@ -58,9 +89,7 @@ record ObservedJvm(boolean isRead, long heap, long option, long survived, HeapFi
         if (heap == 0) {
             return week;
         }
-        Map<String, Map<Long, Double>> heaps = week.stream()
-                .filter(line -> line.metric().equals("heapMax"))
-                .collect(Collectors.toMap(UsageLine::pod, UsageLine::points));
+        Map<String, Map<Long, Double>> heaps = heapsByPod(week);
         Set<String> present = own.stream().map(UsageLine::pod).collect(Collectors.toSet());
         List<UsageLine> lines = new ArrayList<>();
         for (UsageLine line : week) {

@@ -9,9 +9,7 @@ import dev.troupe.protocol.usage.UsageReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +24,9 @@ public record PresentPods(
 
     private static final int MAX_ASKED = 3;
 
+    /** A JVM may be ill in one pod of many, whose status does not show it. */
+    private static final int MAX_ASKED_JVMS = 20;
+
     /** The fields of a container that advice changes, or that make it another program. */
     private static final List<String> FIELDS =
             List.of("/command", "/args", "/resources/limits", "/livenessProbe", "/startupProbe");
@@ -33,7 +34,7 @@ public record PresentPods(
     /** The series of a container in the pods that run it as the template has it now. What happened to others is no reason for advice. */
     List<UsageLine> usage(JsonNode template) {
         List<UsageLine> lines = new ArrayList<>();
-        for (StoredObject pod : like(pods, template).toList()) {
+        for (StoredObject pod : like(pods, template).limit(MAX_ASKED).toList()) {
             // An earlier step may have readings of another pod of this name.
             long created = pod.metadata().creationTimestamp().getEpochSecond();
             UsageLine.of(UsageReport.read(readings.apply(pod)), Json.text(template, "name"))
@@ -42,15 +43,24 @@ public record PresentPods(
         return lines;
     }
 
-    /** Why such containers have died the last time. */
-    Set<DeathCause> causes(JsonNode template) {
+    /** Why such containers have died the last time, and what ails their living JVMs. */
+    List<Diagnosis> diagnoses(JsonNode template, boolean isJvm) {
         String name = Json.text(template, "name");
         return like(pods, template)
-                .filter(pod -> hasDied(pod, name))
-                .flatMap(pod -> why.apply(pod).path("diagnoses").valueStream())
-                .filter(diagnosis -> Json.text(diagnosis, "container").equals(name))
-                .flatMap(diagnosis -> DeathCause.parse(Json.text(diagnosis, "cause")).stream())
-                .collect(Collectors.toSet());
+                .limit(isJvm ? MAX_ASKED_JVMS : MAX_ASKED)
+                .filter(pod -> isJvm || hasDied(pod, name))
+                .flatMap(pod -> diagnoses(pod, name))
+                .toList();
+    }
+
+    private Stream<Diagnosis> diagnoses(StoredObject pod, String container) {
+        return why.apply(pod)
+                .path("diagnoses")
+                .valueStream()
+                .filter(each -> Json.text(each, "container").equals(container))
+                .flatMap(each -> DeathCause.parse(Json.text(each, "cause")).stream()
+                        .map(cause -> new Diagnosis(
+                                pod.key().name(), cause, each.path("running").asBoolean(), Json.text(each, "text"))));
     }
 
     private static boolean hasDied(StoredObject pod, String container) {
@@ -60,7 +70,7 @@ public record PresentPods(
 
     /** The pods whose readings {@link #usage} needs for the containers of a pod's spec. */
     static Stream<StoredObject> examined(List<StoredObject> pods, JsonNode podSpec) {
-        return containers(podSpec).flatMap(template -> like(pods, template)).distinct();
+        return containers(podSpec).flatMap(template -> like(pods, template).limit(MAX_ASKED)).distinct();
     }
 
     private static Stream<JsonNode> containers(JsonNode podSpec) {
@@ -68,13 +78,12 @@ public record PresentPods(
                 .flatMap(list -> podSpec.path(list).valueStream());
     }
 
-    /** A few of them, first those in which the container has died. */
+    /** The pods that run a container as the template has it, first those in which the container has died. */
     private static Stream<StoredObject> like(List<StoredObject> pods, JsonNode template) {
         return pods.stream()
                 .filter(pod -> !pod.metadata().isTerminating())
                 .filter(pod -> containers(pod.view().path("spec")).anyMatch(container -> isLike(container, template)))
-                .sorted(Comparator.comparing(pod -> !hasDied(pod, Json.text(template, "name"))))
-                .limit(MAX_ASKED);
+                .sorted(Comparator.comparing(pod -> !hasDied(pod, Json.text(template, "name"))));
     }
 
     /** Admission may have added variables, or changed the registry of the image. */

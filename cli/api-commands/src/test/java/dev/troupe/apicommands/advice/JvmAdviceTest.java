@@ -23,13 +23,13 @@ final class JvmAdviceTest {
     @CsvSource(delimiter = '|', textBlock = """
         keeps little          | 512  | 512 | 20  | 160 | HEAP_TOO_LARGE | 80   | 160 | a smaller heap suffices
         keeps much            | 512  | 512 | 90  | 160 | HEAP_TOO_LARGE | 512  | 688 | the limit is raised
-        no reading            | 512  | 512 | 0   | 160 | HEAP_TOO_LARGE | 512  | 688 | -Xmx80m fits the present limit
+        no reading            | 512  | 512 | 0   | 160 | HEAP_TOO_LARGE | 512  | 688 | last options: -Xms80m -Xmx80m
         not killed yet        | 512  | 512 | 20  | 160 |                | 80   | 160 | a smaller heap suffices
         a high percentage     | 152  | 0   | 90  | 160 | HEAP_TOO_LARGE | 152  | 232 | the limit is raised
         blind, keeps much     | 6000 | 0   | 90  | 160 | LIMIT_NOT_SEEN | 368  | 496 | It is not known
         blind, no reading     | 0    | 0   | 0   | 160 | LIMIT_NOT_SEEN | 80   | 160 | It is not known
-        full                  | 64   | 64  | 60  | 160 | HEAP_FULL      | 128  | 208 | doubled
-        full, in a high limit | 64   | 64  | 60  | 900 | HEAP_FULL      | 128  | 900 | doubled
+        full                  | 64   | 64  | 60  | 160 | HEAP_FULL      | 128  | 232 | doubled
+        full, in a high limit | 64   | 64  | 60  | 900 | HEAP_FULL      | 128  | 976 | doubled
         full, without a limit | 64   | 64  | 60  | 0   | HEAP_FULL      | 128  | 0   | doubled
         full, no reading      | 0    | 0   | 0   | 160 | HEAP_FULL      | 0    | 320 | doubles with the limit
         """)
@@ -43,8 +43,8 @@ final class JvmAdviceTest {
             long newHeap,
             long newLimit,
             String reason) {
-        ObservedJvm jvm = new ObservedJvm(survived > 0, heap * MIB, option * MIB, survived * MIB, new HeapFit(0, 0));
-        HeapRemedy remedy = HeapRemedy.of(jvm, limit * MIB, cause == null ? Set.of() : Set.of(cause))
+        ObservedJvm jvm = new ObservedJvm(survived > 0, heap * MIB, option * MIB, survived * MIB, 0, new HeapFit(0, 0));
+        HeapRemedy remedy = HeapRemedy.of(jvm, limit * MIB, cause == null ? Set.of() : Set.of(cause), editor(jvm))
                 .orElseThrow();
         assertThat(List.of(remedy.heap() / MIB, remedy.limit() / MIB)).containsExactly(newHeap, newLimit);
         assertThat(remedy.reason()).contains(reason);
@@ -52,8 +52,8 @@ final class JvmAdviceTest {
 
     @Test
     void leavesAFullHeapAloneThatHasKilledNothing() {
-        assertThat(HeapRemedy.of(
-                        new ObservedJvm(true, 800 * MIB, 0, 790 * MIB, new HeapFit(50 * MIB, 0)), 1000 * MIB, Set.of()))
+        ObservedJvm jvm = new ObservedJvm(true, 800 * MIB, 0, 790 * MIB, 0, new HeapFit(50 * MIB, 0));
+        assertThat(HeapRemedy.of(jvm, 1000 * MIB, Set.of(), editor(jvm)))
                 .isEmpty();
     }
 
@@ -61,15 +61,27 @@ final class JvmAdviceTest {
     void leavesAProgramAloneThatOnlyHasTheVariablesOfAJvm() {
         ObservedJvm nginx =
                 ObservedJvm.of(List.of(), json("{'env':[{'name':'JAVA_TOOL_OPTIONS','value':'-Xmx2g'}]}"), 64 * MIB);
-        assertThat(HeapRemedy.of(nginx, 64 * MIB, Set.of())).isEmpty();
+        assertThat(HeapRemedy.of(nginx, 64 * MIB, Set.of(), editor(nginx))).isEmpty();
     }
 
     @Test
     void aLimitRangeDoesNotShrinkAFullHeap() {
-        ObservedJvm jvm = new ObservedJvm(true, 160 * MIB, 160 * MIB, 150 * MIB, new HeapFit(40 * MIB, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 160 * MIB, 160 * MIB, 150 * MIB, 0, new HeapFit(40 * MIB, 0));
         HeapRemedy remedy =
-                HeapRemedy.of(jvm, 256 * MIB, Set.of(DeathCause.HEAP_FULL)).orElseThrow();
-        assertThat(remedy.within(256 * MIB, jvm).heap()).isEqualTo(160 * MIB);
+                HeapRemedy.of(jvm, 256 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm)).orElseThrow();
+        assertThat(remedy.within(256 * MIB, 256 * MIB, jvm, editor(jvm)).heap()).isEqualTo(160 * MIB);
+    }
+
+    @Test
+    void aLimitRangeKeepsTheDistanceBetweenHeapAndLimit() {
+        ObservedJvm jvm = new ObservedJvm(true, 384 * MIB, 384 * MIB, 0, 0, new HeapFit(0, 0));
+        HeapRemedy remedy = HeapRemedy.of(jvm, 1024 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm))
+                .orElseThrow();
+        assertThat(remedy.within(1124 * MIB, 1024 * MIB, jvm, editor(jvm)).heap()).isEqualTo(472 * MIB);
+    }
+
+    private static HeapEditor editor(ObservedJvm jvm) {
+        return new HeapEditor(Json.object(), jvm);
     }
 
     private static ObjectNode json(String text) {
@@ -78,14 +90,33 @@ final class JvmAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        {'args':['-c','java -Xms1g -Xmx512m A']}                   | {'args':['-c','java -Xms80m -Xmx80m A']}
-        {'env':[{'name':'A'},{'name':'JAVA_OPTS','value':'-Xms8m -Xmx512M'}]} | {'env':[{'name':'JAVA_OPTS','value':'-Xms8m -Xmx80m'}]}
-        {'env':[{'name':'JAVA_OPTS','value':'-Xmx1g'}]}            | {'env':[{'name':'_JAVA_OPTIONS','value':'-Xms40m -Xmx80m'}]}
-        {'env':[{'name':'_JAVA_OPTIONS','value':'-ea'}]}           | {'env':[{'name':'_JAVA_OPTIONS','value':'-ea -Xms40m -Xmx80m'}]}
-        {'env':[{'name':'_JAVA_OPTIONS','valueFrom':{}}]}          | {}
+        {'args':['java -Xms64m -Xmx64m A & java -Xms64m -Xmx1g B']} | {'args':['java -Xms128m -Xmx128m A & java -Xms64m -Xmx1g B']}
+        {'env':[{'name':'A','value':'-Xmx24m'},{'name':'B','value':'-Xms8m -Xmx64M'}]} | {'env':[{'name':'B','value':'-Xms8m -Xmx128m'}]}
+        {'args':['-Xmx64m','A']}                           | {'args':['-Xms128m','-Xmx128m','A']}
+        {'env':[{'name':'_JAVA_OPTIONS','value':'-ea'}]}   | {'env':[{'name':'_JAVA_OPTIONS','value':'-ea -Xms128m -Xmx128m'}]}
+        {'image':'docker.elastic.co/elasticsearch/elasticsearch:9.1.0'} | {'env':[{'name':'ES_JAVA_OPTS','value':'-Xms128m -Xmx128m'}]}
         """)
-    void changesTheOptionThatTheJvmHas(String container, String edits) {
-        assertThat(ContainerEdits.heap(json(container), 512 * MIB, 80 * MIB)).isEqualTo(json(edits));
+    void changesOnlyTheOptionThatTheJvmHas(String container, String edits) {
+        assertThat(doubled(container)).isEqualTo(new HeapEditor.Fields(json(edits)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {'args':['java -Xmx64m A & java -Xmx64m B']}                 | several places
+        {'args':['java A & java B']}                                 | other JVMs
+        {'env':[{'name':'WEB_OPTS','value':'-Xmx1g'}]}               | other JVMs
+        {'env':[{'name':'_JAVA_OPTIONS','valueFrom':{}}]}            | not in the template
+        {'args':['$(HEAP)'],'env':[{'name':'HEAP','value':'-Xmx64m'}]} | no room
+        """)
+    void changesNothingWhereItMayDoHarm(String container, String reason) {
+        assertThat(doubled(container))
+                .isInstanceOfSatisfying(
+                        HeapEditor.Unsafe.class, unsafe -> assertThat(unsafe.reason()).contains(reason));
+    }
+
+    private static HeapEditor.Edit doubled(String container) {
+        ObservedJvm jvm = new ObservedJvm(true, 64 * MIB, 64 * MIB, 0, 64 * MIB, new HeapFit(0, 0));
+        return new HeapEditor(json(container), jvm).set(128 * MIB);
     }
 
     private static StoredObject pod(String name, String container, int restarts) {

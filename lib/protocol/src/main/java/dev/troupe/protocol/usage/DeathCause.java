@@ -12,6 +12,8 @@ public enum DeathCause {
     LIMIT_NOT_SEEN,
     /** The heap was full of objects that the program still used. */
     HEAP_FULL,
+    /** It has several JVMs, one of which has logged an OutOfMemoryError, and it is not known which. */
+    ONE_HEAP_FULL,
     /** The memory of its JVM ran out elsewhere than in the heap. */
     OUTSIDE_HEAP,
     DEADLOCK,

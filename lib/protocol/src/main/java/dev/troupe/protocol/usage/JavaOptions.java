@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +22,8 @@ public record JavaOptions(List<String> options) {
     /** The variable whose options override even the command line. */
     public static final String OVERRIDES = "_JAVA_OPTIONS";
 
-    private static final String SIZE = "(\\d{1,15})([kKmMgGtT]?)\\b";
-    private static final Pattern MAX_HEAP = Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)" + SIZE);
-    private static final Pattern INITIAL_HEAP = Pattern.compile("(?:-Xms|-XX:InitialHeapSize=)" + SIZE);
+    private static final Pattern SIZE = Pattern.compile(
+            "(-Xm[xsn]|-XX:(?:(?:Max|Initial|Min|SoftMax)Heap|(?:Max)?New)Size=)(\\d{1,15})([kKmMgGtT]?)\\b");
     private static final String UNITS = "kmgt";
     private static final int BITS_PER_UNIT = 10;
 
@@ -35,6 +33,42 @@ public record JavaOptions(List<String> options) {
 
     /** What follows these belongs to the application. */
     private static final Set<String> PROGRAM = Set.of("-jar", "-m", "--module");
+
+    /** What an option says about the heap. */
+    public enum Kind {
+        MAXIMUM("-Xmx", "-XX:MaxHeapSize="),
+        INITIAL("-Xms", "-XX:InitialHeapSize="),
+        MINIMUM("-XX:MinHeapSize="),
+        SOFT_MAXIMUM("-XX:SoftMaxHeapSize="),
+        YOUNG("-Xmn", "-XX:NewSize=", "-XX:MaxNewSize=");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+        private final List<String> names;
+
+        Kind(String... names) {
+            this.names = List.of(names);
+        }
+
+        /** Such an option in its usual form. */
+        public String option(long bytes) {
+            return names.getFirst() + mebibytes(bytes);
+        }
+    }
+
+    /** An option with a size, and its range in a text. Its name is all that comes before the number. */
+    public record Size(String name, long bytes, int start, int end) {
+        public Kind kind() {
+            return Stream.of(Kind.values())
+                    .filter(kind -> kind.names.contains(name))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** The option with another size. */
+        public String with(long newBytes) {
+            return name + mebibytes(newBytes);
+        }
+    }
 
     /** @param arguments the arguments after {@code java} */
     public static JavaOptions of(List<String> arguments, Map<String, String> environment) {
@@ -71,10 +105,12 @@ public record JavaOptions(List<String> options) {
     /** The bytes of {@code -Xmx}; 0 if it is not set. */
     public long heapBytes() {
         return options.reversed().stream()
-                .map(MAX_HEAP::matcher)
+                .map(SIZE::matcher)
                 .filter(Matcher::matches)
-                .findFirst()
                 .map(JavaOptions::size)
+                .filter(size -> size.kind() == Kind.MAXIMUM)
+                .findFirst()
+                .map(Size::bytes)
                 .orElse(0L);
     }
 
@@ -93,17 +129,13 @@ public record JavaOptions(List<String> options) {
                         || Stream.of("@", "-XX:VMOptionsFile=", "-XX:Flags=").anyMatch(option::startsWith));
     }
 
-    /** The text with another size for {@code -Xmx}. A larger {@code -Xms} is lowered too, because the JVM would not start with it. */
-    public static String withHeap(String text, long mebibytes) {
-        String changed = MAX_HEAP.matcher(text).replaceAll("-Xmx" + mebibytes + 'm');
-        return INITIAL_HEAP
-                .matcher(changed)
-                .replaceAll(option -> size(option) > mebibytes << 20 ? "-Xms" + mebibytes + 'm' : option.group());
+    /** The options in a text that size a heap or a part of it. */
+    public static List<Size> sizesIn(String text) {
+        return SIZE.matcher(text).results().map(JavaOptions::size).toList();
     }
 
-    /** The bytes of each {@code -Xmx} in a text. */
-    public static LongStream heapsIn(String text) {
-        return MAX_HEAP.matcher(text).results().mapToLong(JavaOptions::size);
+    private static String mebibytes(long bytes) {
+        return Math.ceilDiv(bytes, 1 << 20) + "m";
     }
 
     private static List<String> words(String text) {
@@ -125,10 +157,14 @@ public record JavaOptions(List<String> options) {
         return options;
     }
 
+    private static Size size(MatchResult option) {
+        return new Size(option.group(1), bytes(option), option.start(), option.end());
+    }
+
     /** 0 for a size that no machine has. */
-    private static long size(MatchResult option) {
-        long number = Long.parseLong(option.group(1));
-        String unit = option.group(2).toLowerCase(Locale.ROOT);
+    private static long bytes(MatchResult option) {
+        long number = Long.parseLong(option.group(2));
+        String unit = option.group(3).toLowerCase(Locale.ROOT);
         int shift = unit.isEmpty() ? 0 : (UNITS.indexOf(unit) + 1) * BITS_PER_UNIT;
         return Long.numberOfLeadingZeros(number) > shift ? number << shift : 0;
     }
