@@ -224,13 +224,16 @@ choose_temurin() {
   temurin=("$folder/OpenJDK${jdk_wanted}U-jdk_${architecture}_linux_hotspot_$jdk_release.tar.gz" "$sha256" "$tools/jdk-$jdk_release")
 }
 
+jdk_package() {
+  if [ "$(package_manager)" = dnf ]; then echo "java-$jdk_wanted-openjdk-devel"; else echo "openjdk-$jdk_wanted-jdk-headless"; fi
+}
+
 provide_jdk() {
-  local package=openjdk-$jdk_wanted-jdk-headless temurin
+  local temurin
   ! find_jdk || return 0
   if [ "${TROUPE_BUILD:-}" != no ]; then
-    [ "$(package_manager)" != dnf ] || package=java-$jdk_wanted-openjdk-devel
     choose_temurin
-    provide "JDK $jdk_wanted" "$package" "${temurin[@]}"
+    provide "JDK $jdk_wanted" "$(jdk_package)" "${temurin[@]}"
   fi
   find_jdk || die "no JDK $jdk_wanted found. Looked at JAVA_HOME and in /usr/lib/jvm, /opt, ~/.sdkman and ~/.jdks.
         Install one (for instance Temurin $jdk_wanted) or set JAVA_HOME to it."
@@ -244,7 +247,7 @@ portable_jdk() {
     echo "$JAVA_HOME"
   elif [ -d "${temurin[2]}" ] || unpack "${temurin[@]}"; then
     echo "${temurin[2]}"
-  elif [ "$(uname -m)" = x86_64 ] && { [ -d "$tools/$conda_jdk" ] || unpack_conda_jdk; }; then
+  elif [ "$(uname -m)" = x86_64 ] && { [ -d "$tools/$conda_jdk" ] || unpack_conda_jdk "$conda_jdk" "$conda_jdk_sha256" "$tools/$conda_jdk"; }; then
     say "Temurin cannot be downloaded, so the package gets conda-forge's $conda_jdk, which is larger"
     echo "$tools/$conda_jdk"
   else
@@ -253,15 +256,35 @@ portable_jdk() {
   fi
 }
 
-# A package of conda is a zip file that contains a tar file.
+# unpack_conda_jdk BUILD SHA256 FOLDER: a package of conda is a zip file that contains a tar file.
 unpack_conda_jdk() {
   local next=$tools/next-$$
-  download "https://conda.anaconda.org/conda-forge/linux-64/$conda_jdk.conda" "$conda_jdk_sha256" "$next.zip" &&
+  download "https://conda.anaconda.org/conda-forge/linux-64/$1.conda" "$2" "$next.zip" &&
     (require 'zstd zstd zstd') >&2 && mkdir -p "$next" &&
     unzip -p "$next.zip" 'pkg-*' | tar --zstd -x -C "$next" --strip-components=2 --no-same-owner lib/jvm &&
-    mv -T "$next" "$tools/$conda_jdk"
+    mv -T "$next" "$3"
   rm -rf "$next" "$next.zip"
-  [ -d "$tools/$conda_jdk" ]
+  [ -d "$3" ]
+}
+
+# provide_older_jdk VERSION CONDA-BUILD SHA256: exports JDK_<VERSION> for the tests. Without that JDK, only the tests that need it fail.
+provide_older_jdk() {
+  local jdk_wanted=$1 variable=JDK_$1 package
+  local JAVA_HOME=${!variable:-}
+  if ! find_jdk; then
+    say "JDK $1 is missing"
+    package=$(jdk_package)
+    if is_root && is_offered "$package"; then
+      (install_beside_others "$package") || true # it has printed the cause
+    elif [ "$(uname -m)" = x86_64 ]; then
+      unpack_conda_jdk "$2" "$3" "$tools/jdk-$2" || true
+    fi
+  fi
+  if find_jdk; then
+    export "$variable=$JAVA_HOME"
+  else
+    say "cannot get JDK $1, so the tests that need it will fail. Install it, and set $variable to its folder."
+  fi
 }
 
 provide_maven() {

@@ -91,8 +91,17 @@ check_tests() {
 
 test_groups() { sed -n 's/^\[\(.*\)\]$/\1/p' "$root/tools/test-queue/groups.txt"; }
 
+# ITCollectors reads the JVMs of these versions too. conda-forge's builds serve where the distribution has none.
+provide_older_jdks() {
+  provide_older_jdk 17 openjdk-17.0.18-h1602c4f_18 d9a20918e34a68683f354119d2c7127f6ae51134e8de62f23461b590878bf377
+  provide_older_jdk 21 openjdk-21.0.10-ha668962_0 87126a0022812fb81df02f6807a6c844bf43bffbf51a1320fbc41647cae0fcb2
+}
+
 run_tests() {
-  [ "$test_needs" != all ] || require "$other_test_programs" install_without_services
+  if [ "$test_needs" = all ]; then
+    require "$other_test_programs" install_without_services
+    provide_older_jdks
+  fi
   case "$test_needs" in
     list) maven_options+=(-pl tools/test-queue) ;;
     default | all)
