@@ -15,6 +15,9 @@ final class MemoryKill {
 
     private static final double FULLY_GROWN = 0.9;
 
+    /** Its default share of the heap, with the serial and the parallel collector. */
+    private static final double YOUNG_GENERATION = 1.0 / 3;
+
     /** With so much of the limit outside of the heap, the size of the heap hardly matters. */
     private static final double MOSTLY_OUTSIDE = 0.7;
 
@@ -78,7 +81,7 @@ final class MemoryKill {
                     DeathCause.HEAP_TOO_LARGE, "Its JVM may have " + misfit(heap, isOption, limit) + REMEDY);
         }
         // With -Xms, a heap has its size from the start, but takes memory only as far as it is used.
-        boolean wasUsed = run.readings().stream().anyMatch(point -> point.get(Measure.HEAP_USED_BYTES) > heap / 2);
+        boolean wasUsed = run.readings().stream().anyMatch(point -> usedHeap(point) > heap / 2);
         if (heap > limit / 2 && committed >= heap * FULLY_GROWN && wasUsed) {
             return new DeathDiagnosis(
                     DeathCause.HEAP_TOO_LARGE,
@@ -90,6 +93,19 @@ final class MemoryKill {
                 "Its JVM's heap may have " + size(heap)
                         + " at most. So if it reached its limit, the rest was outside of the heap: " + KINDS_OUTSIDE
                         + classesAndThreads(last));
+    }
+
+    /**
+     * The serial and the parallel collector of Java 25 tell the used heap only after a collection, so it equals the survivors. New objects
+     * have filled the young generation too, as far as the container's memory allows.
+     */
+    private static long usedHeap(UsagePoint point) {
+        long used = point.get(Measure.HEAP_USED_BYTES);
+        if (used != point.get(Measure.HEAP_SURVIVED_BYTES)) {
+            return used;
+        }
+        long young = (long) (point.get(Measure.HEAP_COMMITTED_BYTES) * YOUNG_GENERATION);
+        return Math.max(used, Math.min(used + young, point.get(Measure.MEMORY_BYTES)));
     }
 
     private static String misfit(long heap, boolean isOption, long limit) {

@@ -30,7 +30,7 @@ enum Metric {
     HEAP_OPTION("heapOption", point -> present(point, Measure.HEAP_OPTION_BYTES)),
     METASPACE("metaspace", point -> present(point, Measure.METASPACE_BYTES)),
     THREADS("threads", point -> present(point, Measure.JVM_THREADS)),
-    GC("gc", point -> point.get(Measure.JVM_THREADS) == 0 ? Double.NaN : point.rate(Measure.GC_MICROS) / 1e6),
+    GC("gc", Metric::pauses),
     FLUSHES("flushes", point -> point.rate(Measure.FLUSHES)),
     FLUSHING("flushing", point -> point.rate(Measure.FLUSH_MILLIS) / 1e3),
     FLUSHES_MEASURED("flushesMeasured", point -> present(point, Measure.MILLIS) / 1e3);
@@ -47,6 +47,12 @@ enum Metric {
 
     private static double present(UsagePoint point, Measure measure) {
         return point.get(measure) == 0 ? Double.NaN : point.get(measure);
+    }
+
+    /** A point has 0 also for unknown pauses. Each collector that tells its survivors tells its pauses, so with them 0 was measured. */
+    private static double pauses(UsagePoint point) {
+        boolean isKnown = point.get(Measure.GC_MICROS) > 0 || point.get(Measure.HEAP_SURVIVED_BYTES) > 0;
+        return isKnown ? point.rate(Measure.GC_MICROS) / 1e6 : Double.NaN;
     }
 
     double of(UsagePoint point) {

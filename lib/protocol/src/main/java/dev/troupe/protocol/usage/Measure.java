@@ -19,7 +19,8 @@ public enum Measure {
     VOLUME_BYTES(false),
     REQUESTS(true),
     ERRORS(true),
-    // Those of a container's JVM.
+    // Those of a container's JVM. Each is 0 if the JVM does not tell it.
+    /** With garbage. ZGC updates it only at a collection, and so do the serial and the parallel collector of Java 25. */
     HEAP_USED_BYTES(false),
     HEAP_COMMITTED_BYTES(false),
     HEAP_MAX_BYTES(false),
@@ -27,9 +28,12 @@ public enum Measure {
     HEAP_OPTION_BYTES(false),
     METASPACE_BYTES(false),
     JVM_THREADS(false),
-    /** In pauses of the garbage collector. */
+    /** In pauses of the garbage collector. Shenandoah does not tell it. */
     GC_MICROS(true),
-    /** The objects that have survived a collection, of which some may be garbage by now. 0 before the first collection. */
+    /**
+     * The objects that have survived a collection, of which some may be garbage by now. 0 before the first collection, and with Shenandoah
+     * and the non-generational ZGC.
+     */
     HEAP_SURVIVED_BYTES(false),
     /** The flushes of a claim's loop device. */
     FLUSHES(true),
