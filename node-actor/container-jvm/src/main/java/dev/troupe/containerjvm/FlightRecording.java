@@ -5,7 +5,9 @@ import dev.troupe.host.libc.Descriptor;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,11 @@ final class FlightRecording {
     private static final String NAME = "troupe";
     private static final String SUFFIX = ".jfr";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Shenandoah updates its counters shortly after it has answered. */
+    private static final int READINGS_AFTER_COLLECTION = 20;
+
+    private static final Duration READING_INTERVAL = Duration.ofMillis(50);
 
     private final AttachedJvm jvm;
     private final String file;
@@ -70,8 +77,8 @@ final class FlightRecording {
     }
 
     /** A recorder that cannot write, or fills the heap, ends its JVM. */
-    private void requireRoom(JvmReading reading, long spareMemoryBytes) throws IOException {
-        if (reading.heapMaxBytes() > 0 && reading.heapMaxBytes() - reading.heapSurvivedBytes() < HEAP_BYTES) {
+    private void requireRoom(JvmReading reading, long spareMemoryBytes) throws IOException, InterruptedException {
+        if (!hasRoomInHeap(reading)) {
             throw new IOException("a recording needs " + (HEAP_BYTES >> 20) + " MiB of the heap, which is nearly full");
         }
         if (jvm.tmp().directory().availableBytes() < STORAGE_BYTES) {
@@ -83,6 +90,31 @@ final class FlightRecording {
                     "a recording needs " + (needed >> 20) + " MiB of memory, and the container's limit leaves "
                             + Math.max(0, spareMemoryBytes >> 20) + " MiB");
         }
+    }
+
+    /** Where the survivors are unknown, only a collection shows whether a full heap is full of garbage. */
+    private boolean hasRoomInHeap(JvmReading reading) throws IOException, InterruptedException {
+        if (reading.heapMaxBytes() == 0 || showsRoom(reading)) {
+            return true;
+        }
+        if (reading.heapSurvivedBytes() > 0) {
+            return false;
+        }
+        Path directory = Path.of("/proc", Long.toString(jvm.tmp().process().pid()));
+        JvmProcess process =
+                JvmProcess.largestOf(List.of(directory)).orElseThrow(() -> new IOException("the JVM has ended"));
+        jvm.run("GC.run");
+        for (int i = 0; i < READINGS_AFTER_COLLECTION; i++) {
+            if (showsRoom(process.read())) {
+                return true;
+            }
+            Thread.sleep(READING_INTERVAL);
+        }
+        return false;
+    }
+
+    private static boolean showsRoom(JvmReading reading) {
+        return reading.heapMaxBytes() - reading.heapLiveBytes() >= HEAP_BYTES;
     }
 
     /** The recorder closes a recording when it has written the file. */

@@ -21,7 +21,10 @@ final class JvmMetrics {
     }
 
     static {
-        gauge("heap_used_bytes", "Objects in the heap, with garbage.", JvmReading::heapUsedBytes);
+        gauge(
+                "heap_used_bytes",
+                "Objects in the heap, with garbage. Some collectors update it only at a collection.",
+                JvmReading::heapUsedBytes);
         gauge("heap_committed_bytes", "The present size of the heap.", JvmReading::heapCommittedBytes);
         gauge("heap_max_bytes", "The size to which the heap may grow.", JvmReading::heapMaxBytes);
         gauge("metaspace_bytes", "Memory for classes.", JvmReading::metaspaceBytes);
@@ -31,7 +34,7 @@ final class JvmMetrics {
                 .help("Time in pauses of the garbage collector.")
                 .labelNames(LABELS)
                 .callback(metric -> latest.stream()
-                        .filter(each -> each.reading().threads() > 0)
+                        .filter(each -> each.reading().isGcTimeKnown())
                         .forEach(each -> metric.call(each.reading().gcMicros() / MICROS_PER_SECOND, each.labels())))
                 .register();
     }

@@ -1,13 +1,16 @@
 package dev.troupe.containerjvm;
 
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * What a JVM tells of itself at one time. A value is 0 if it is unknown.
  *
- * @param heapSurvivedBytes the used heap without the space for new objects; 0 before the first collection
+ * @param heapUsedBytes with garbage. ZGC updates it only at a collection, and so do the serial and the parallel collector of Java 25
+ * @param heapSurvivedBytes the used heap without the space for new objects; 0 before the first collection, and if the collector does not
+ *     count that space apart
  * @param heapOptionBytes that of {@code -Xmx}; 0 if the JVM has chosen its heap
  * @param gcMicros in pauses of the garbage collector, since the JVM's start
+ * @param isGcTimeKnown tells a JVM that has not paused yet from one whose pauses are unknown
  */
 public record JvmReading(
         long heapUsedBytes,
@@ -17,22 +20,31 @@ public record JvmReading(
         long heapOptionBytes,
         long metaspaceBytes,
         long threads,
-        long gcMicros) {
+        long gcMicros,
+        boolean isGcTimeKnown) {
     private static final int GENERATIONS = 2;
     private static final int SPACES = 3;
     private static final int COLLECTORS = 4;
+    private static final long KIB = 1 << 10;
     private static final double MICROS_PER_SECOND = 1e6;
-
-    /** The serial and the parallel collector. With the others, each generation may grow to the whole heap. */
-    private static final Set<String> DIVIDED_HEAPS = Set.of("Copy:MSC", "ParScav:MSC");
 
     /** Of a JVM that shares no counters. */
     static JvmReading ofOption(long heapOptionBytes) {
-        return new JvmReading(0, 0, 0, heapOptionBytes, heapOptionBytes, 0, 0, 0);
+        return withoutHeap(heapOptionBytes, 0, 0);
+    }
+
+    private static JvmReading withoutHeap(long heapOptionBytes, long metaspaceBytes, long threads) {
+        return new JvmReading(0, 0, 0, heapOptionBytes, heapOptionBytes, metaspaceBytes, threads, 0, false);
     }
 
     static JvmReading of(PerfCounters counters, long heapOptionBytes) {
-        boolean isDivided = DIVIDED_HEAPS.contains(counters.texts().getOrDefault("sun.gc.policy.name", ""));
+        long metaspace = counters.number("sun.gc.metaspace.used");
+        long threads = counters.number("java.threads.live");
+        Optional<Collector> recognised = Collector.of(counters);
+        if (recognised.isEmpty()) {
+            return withoutHeap(heapOptionBytes, metaspace, threads);
+        }
+        Collector collector = recognised.get();
         long used = 0;
         long committed = 0;
         long max = 0;
@@ -41,21 +53,33 @@ public record JvmReading(
             for (int space = 0; space < SPACES; space++) {
                 used += counters.number(prefix + ".space." + space + ".used");
             }
-            committed += counters.number(prefix + ".capacity");
-            long own = counters.number(prefix + ".maxCapacity");
-            max = isDivided ? max + own : Math.max(max, own);
+            committed += capacity(counters, prefix + ".capacity");
+            long own = capacity(counters, prefix + ".maxCapacity");
+            max = collector.dividesHeap() ? max + own : Math.max(max, own);
         }
-        long gcMicros = gcMicros(counters);
+        long gcMicros = collector.countsPausesApart() ? gcMicros(counters) : 0;
         long eden = counters.number("sun.gc.generation.0.space.0.used");
+        boolean knowsSurvivors = collector.countsNewObjectsApart() && gcMicros > 0;
         return new JvmReading(
                 used,
-                gcMicros == 0 ? 0 : used - eden,
+                knowsSurvivors ? used - eden : 0,
                 Math.min(committed, max),
                 max,
                 heapOptionBytes,
-                counters.number("sun.gc.metaspace.used"),
-                counters.number("java.threads.live"),
-                gcMicros);
+                metaspace,
+                threads,
+                gcMicros,
+                collector.countsPausesApart());
+    }
+
+    /** An estimate of the objects in use: the survivors, or the used heap with its garbage if they are unknown. */
+    long heapLiveBytes() {
+        return heapSurvivedBytes > 0 ? heapSurvivedBytes : heapUsedBytes;
+    }
+
+    /** G1 of Java 17 adds a few bytes to each capacity. */
+    private static long capacity(PerfCounters counters, String name) {
+        return counters.number(name) / KIB * KIB;
     }
 
     private static long gcMicros(PerfCounters counters) {

@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -32,8 +33,9 @@ class PerfCountersTest {
 
     @Test
     void readsNumbersByName() {
-        assertThat(JvmReading.of(PerfCounters.parse(file()).orElseThrow(), 0))
-                .isEqualTo(new JvmReading(0, 0, 0, 7, 0, 0, 7, 1_000_000));
+        assertThat(PerfCounters.parse(file()).orElseThrow().numbers())
+                .containsOnlyKeys(NAMES)
+                .allSatisfy((_, value) -> assertThat(value).isEqualTo(7));
     }
 
     @Test
@@ -48,7 +50,9 @@ class PerfCountersTest {
                 content[random.nextInt(content.length)] = (byte) edge;
             }
             byte[] cut = random.nextBoolean() ? content : Arrays.copyOf(content, random.nextInt(content.length));
-            Optional<JvmReading> reading = PerfCounters.parse(cut).map(counters -> JvmReading.of(counters, 0));
+            Optional<JvmReading> reading = PerfCounters.parse(cut)
+                    .map(counters -> new PerfCounters(counters.numbers(), Map.of("sun.gc.policy.name", "Copy:MSC")))
+                    .map(counters -> JvmReading.of(counters, 0));
             parsed += reading.isPresent() ? 1 : 0;
             assertThat(reading.filter(each -> (each.heapMaxBytes() | each.threads() | each.gcMicros()) < 0))
                     .as("seed %d, round %d", seed, round)
