@@ -162,6 +162,22 @@ final class AttachedJvm implements AutoCloseable {
 
     /** Runs a command of {@code jcmd}, and returns its output, which the caller closes. */
     InputStream open(String command) throws IOException {
+        InputStream output = send(command);
+        try {
+            String result = new String(output.readNBytes(2), StandardCharsets.US_ASCII);
+            if (!result.equals("0\n")) {
+                throw new IOException(
+                        result.isEmpty() ? "the JVM has ended" : "the JVM has refused the command: " + text(output));
+            }
+            return output;
+        } catch (IOException | RuntimeException e) {
+            output.close();
+            throw e;
+        }
+    }
+
+    /** Starts a command without waiting for it. The caller closes the answer, which is a line with the result code, and then the output. */
+    InputStream send(String command) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try (Descriptor socket = tmp.directory().within(socketName())) {
             UnixDomainSocketAddress address = UnixDomainSocketAddress.of(socket.path());
@@ -171,13 +187,7 @@ final class AttachedJvm implements AutoCloseable {
             // The version of the protocol, the operation, and its three arguments.
             String request = String.join("\0", "1", "jcmd", command, "", "", "");
             Channels.newOutputStream(channel).write(request.getBytes(StandardCharsets.US_ASCII));
-            InputStream output = Channels.newInputStream(channel);
-            String result = new String(output.readNBytes(2), StandardCharsets.US_ASCII);
-            if (!result.equals("0\n")) {
-                throw new IOException(
-                        result.isEmpty() ? "the JVM has ended" : "the JVM has refused the command: " + text(output));
-            }
-            return output;
+            return Channels.newInputStream(channel);
         } catch (IOException | RuntimeException e) {
             channel.close();
             throw e;
@@ -191,7 +201,7 @@ final class AttachedJvm implements AutoCloseable {
         }
     }
 
-    private static String text(InputStream output) throws IOException {
+    static String text(InputStream output) throws IOException {
         return new String(output.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
     }
 

@@ -83,7 +83,8 @@ final class DumpJob {
                     try (InputStream output = jvm.open("Thread.print -l")) {
                         main.append(Channels.newChannel(output), MAX_THREADS_BYTES);
                     }
-                    yield List.of(main.whole());
+                    VirtualThreads.copy(jvm, second, MAX_THREADS_BYTES, TIMEOUT.dividedBy(2));
+                    yield List.of(main.whole(), second.whole());
                 }
                 case HEAP -> {
                     JvmReading reading = process.read();

@@ -22,7 +22,7 @@ record DumpTarget(StoredObject pod, RunningContainer container, ControlGroupRead
             return;
         }
         try (JvmTmp tmp = JvmTmp.of(process)) {
-            HeapDump.removePipes(tmp);
+            DumpPipes.remove(tmp);
             if (FlightRecording.isLeft(tmp)) {
                 try (AttachedJvm attached = AttachedJvm.to(process, spareThreads())) {
                     new FlightRecording(attached).end();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A process that ends a heap dump if the node's process dies. Otherwise the JVM would wait at a safepoint for a reader of its pipes. The
- * guard has the pipes open, so that opening them never blocks. When its input ends, it does what {@link HeapDump#removePipes} does, as the
+ * A process that ends a dump if the node's process dies. Otherwise the JVM would wait for a reader of its pipes, in a heap dump at a safepoint.
+ * The guard has the pipes open, so that opening them never blocks. When its input ends, it does what {@link DumpPipes#remove} does, as the
  * JVM's user and through descriptors.
  */
 final class PipeGuard implements AutoCloseable {
@@ -38,8 +38,8 @@ final class PipeGuard implements AutoCloseable {
      * Returns when the guard has opened the pipes.
      *
      * @param name that of {@code folder} in {@code tmp}
-     * @param main the pipe {@link HeapDump#MAIN}
-     * @param objects the pipe {@link HeapDump#OBJECTS}
+     * @param main the pipe {@link DumpPipes#MAIN}
+     * @param objects the pipe {@link DumpPipes#OBJECTS}
      */
     PipeGuard(JvmTmp tmp, String name, Descriptor folder, Descriptor main, Descriptor objects) throws IOException {
         Path descriptors = Path.of("/proc/self/fd").toRealPath();
@@ -50,7 +50,7 @@ final class PipeGuard implements AutoCloseable {
         ThreadUser user = tmp.process().user();
         command.addAll(List.of("setpriv", "--reuid=" + user.uid(), "--regid=" + user.gid(), "--clear-groups"));
         command.addAll(List.of("sh", "-c", GUARD, "troupe-heap-dump"));
-        command.addAll(List.of(name, name + '-' + UUID.randomUUID(), HeapDump.MAIN, HeapDump.OBJECTS));
+        command.addAll(List.of(name, name + '-' + UUID.randomUUID(), DumpPipes.MAIN, DumpPipes.OBJECTS));
         process = Programs.local(command).redirectErrorStream(true).start();
         String answer = process.inputReader().readLine();
         if (!READY.equals(answer)) {

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 /** Selects the lines of one stack that are worth keeping: its very top, and the first frames that are not the JDK's. */
 final class StackTop {
     private static final int MAX_LINES = 7;
+    private static final int MAX_LINE_CHARS = 160;
     private static final int LINES_OF_ANY_CODE = 3;
     private static final Pattern OF_THE_JDK = Pattern.compile("at (java|javax|jdk|sun|com\\.sun)\\.");
 
@@ -20,6 +21,10 @@ final class StackTop {
         }
         isSkipping = skips;
         lines++;
-        return Optional.of(skips ? "..." : line);
+        return Optional.of(skips ? "..." : shortened(line));
+    }
+
+    static String shortened(String line) {
+        return line.substring(0, Math.min(line.length(), MAX_LINE_CHARS));
     }
 }

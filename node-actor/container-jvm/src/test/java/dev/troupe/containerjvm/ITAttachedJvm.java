@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.troupe.host.file.DiskBudget;
 import dev.troupe.host.libc.Libc;
 import dev.troupe.host.process.Subprocess;
+import dev.troupe.protocol.usage.DeathCause;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
@@ -48,8 +49,39 @@ class ITAttachedJvm {
             class Echo { public static void main(String[] a) throws Exception {
                 for (int c = 0; c >= 0; c = System.in.read()) System.out.println("alive"); } }""";
 
+    /** Does the same, after it has started threads that hang. */
+    private static final String HANG = """
+            import java.util.concurrent.*;
+            import java.util.concurrent.locks.*;
+            class Echo {
+                static final Object A = new Object(), B = new Object();
+                static final Lock LOCK = new ReentrantLock();
+                static final Semaphore GO = new Semaphore(0);
+                static void hang() { new Semaphore(0).acquireUninterruptibly(); }
+                static void settle(Thread t, Thread.State state) { while (t.getState() != state) Thread.yield(); }
+                static Thread start(String name, Runnable work) {
+                    Thread t = %s;
+                    t.setName(name); t.setDaemon(true); t.start();
+                    while (t.getState() == Thread.State.RUNNABLE) Thread.yield();
+                    return t;
+                }
+                public static void main(String[] a) throws Exception {
+                    %s
+                    for (int c = 0; c >= 0; c = System.in.read()) System.out.println("alive"); } }""";
+
+    private static final String PLATFORM = "new Thread(work)";
+    private static final String VIRTUAL = "Thread.ofVirtual().unstarted(work)";
+
+    private JvmProcess hanging(String kind, String threads) throws IOException {
+        return start(WRITABLE, "-Xmx400m -XX:+UseSerialGC", HANG.formatted(kind, threads));
+    }
+
     /** @param setUp a shell's commands that prepare its files */
     private JvmProcess start(String setUp, String options) throws IOException {
+        return start(setUp, options, ECHO);
+    }
+
+    private JvmProcess start(String setUp, String options, String source) throws IOException {
         Path java = Path.of(System.getProperty("test.java.home", System.getProperty("java.home")), "bin", "java");
         String script =
                 "mount -t tmpfs src /mnt && echo \"$1\" > /mnt/Echo.java && " + setUp + " && exec setpriv --reuid "
@@ -64,7 +96,7 @@ class ITAttachedJvm {
                         "-c",
                         script,
                         java.toString(),
-                        ECHO)
+                        source)
                 .redirectErrorStream(true)
                 .start();
         processes.add(process);
@@ -88,7 +120,7 @@ class ITAttachedJvm {
     }
 
     private static String threads(JvmProcess jvm) throws InterruptedException {
-        LastThreads threads = new LastThreads();
+        LastThreads threads = new LastThreads(Duration.ofMinutes(1));
         threads.take(jvm, THREADS);
         return threads.digest();
     }
@@ -111,6 +143,82 @@ class ITAttachedJvm {
         JvmProcess jvm = start(WRITABLE + " && " + setUp, options);
         assertThat(threads(jvm)).contains(digest);
         assertThat(threads(jvm)).contains(digest);
+    }
+
+    @Test
+    void namesTheThreadAtTheEndOfAChainOfLocks() throws Exception {
+        JvmProcess jvm = hanging(PLATFORM, """
+                start("idle", () -> { synchronized (A) { try { A.wait(); } catch (Exception e) {} } });
+                start("root", () -> { LOCK.lock(); hang(); });
+                start("middle", () -> { synchronized (A) { LOCK.lock(); } });
+                start("request", () -> { synchronized (A) {} });""");
+        assertThat(threads(jvm))
+                .startsWith("\"root\" holds a lock for which 2 threads wait")
+                .containsSubsequence("Echo.hang(", "\"middle\" waits for its", "ReentrantLock");
+    }
+
+    @Test
+    void namesTheVirtualThreadThatHoldsAMonitor() throws Exception {
+        JvmProcess jvm = hanging(VIRTUAL, """
+                start("root", () -> { synchronized (A) { hang(); } });
+                start("request", () -> { synchronized (A) {} });""");
+        assertThat(threads(jvm))
+                .startsWith("\"root\" (virtual")
+                .containsSubsequence("1 thread waits", "Echo.hang(", "\"request\"", "BLOCKED");
+        assertThat(jvm.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*");
+    }
+
+    @Test
+    void aCycleOfVirtualThreadsIsADeadlock() throws Exception {
+        JvmProcess jvm = hanging(VIRTUAL, """
+                Thread one = start("one", () -> { synchronized (A) { GO.acquireUninterruptibly(); synchronized (B) {} } });
+                start("two", () -> { synchronized (B) { synchronized (A) {} } });
+                GO.release();
+                settle(one, Thread.State.BLOCKED);""");
+        assertThat(threads(jvm))
+                .startsWith(DeathCause.DEADLOCK_REPORT)
+                .contains("held by \"one\"", "held by \"two\"");
+    }
+
+    @Test
+    void saysThatTheVirtualHolderOfAReentrantLockIsUnknown() throws Exception {
+        JvmProcess jvm = hanging(VIRTUAL, """
+                start("root", () -> { LOCK.lock(); hang(); });
+                start("request", () -> LOCK.lock());""");
+        assertThat(threads(jvm)).containsSubsequence("not ruled out", "\"request\"", "rarest", "\"root\"");
+    }
+
+    @Test
+    void readsOnlyAPartOfManyVirtualThreads() throws Exception {
+        JvmProcess process =
+                hanging(VIRTUAL, "for (int i = 0; i < 100_000; i++) Thread.startVirtualThread(Echo::hang);");
+        assertThat(threads(process)).contains("further virtual threads were not examined", "Echo.hang(");
+        try (AttachedJvm jvm = AttachedJvm.to(process, THREADS);
+                DumpFile file = new DumpFile(files, DiskBudget.ofPercent(files, 0))) {
+            VirtualThreads.copy(jvm, file, 1 << 20, Duration.ofMinutes(1));
+            StringBuilder text = new StringBuilder();
+            file.whole().sendTo(chunk -> text.append(StandardCharsets.UTF_8.decode(chunk)));
+            assertThat(text)
+                    .hasSizeLessThan(2 << 20)
+                    .containsSubsequence("\" virtual", "Echo.hang(", "More virtual threads are left out")
+                    .doesNotContain("\"main\"");
+        }
+        assertThat(process.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*");
+    }
+
+    @Test
+    void anInterruptedDumpOfVirtualThreadsLeavesNothing() throws Exception {
+        JvmProcess process = hanging(VIRTUAL, "for (int i = 0; i < 1000; i++) Thread.startVirtualThread(Echo::hang);");
+        try (AttachedJvm jvm = AttachedJvm.to(process, THREADS)) {
+            assertThatThrownBy(() -> VirtualThreads.read(jvm, Duration.ofMinutes(1), _ -> {
+                        Thread.currentThread().interrupt();
+                        return true;
+                    }))
+                    .isInstanceOf(IOException.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(process.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*");
+            assertThat(jvm.run("VM.version")).contains("JDK");
+        }
     }
 
     @Test
@@ -195,14 +303,15 @@ class ITAttachedJvm {
             FutureTask<String> dump = new FutureTask<>(() -> jvm.run("GC.heap_dump -overwrite /tmp/" + name + "/heap"));
             Thread.ofPlatform().start(dump);
             await().until(() -> waitsForAReader(process));
-            HeapDump.removePipes(tmp);
+            DumpPipes.remove(tmp);
             assertThat(dump.get()).doesNotContain("Heap dump file created");
         }
     }
 
     /** The node dies at the worst time: the JVM has its command, and has opened neither pipe. */
-    @Test
-    void aJvmGoesOnWithoutANodeThatDiesDuringAHeapDump() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"GC.heap_dump", "Thread.dump_to_file"})
+    void aJvmGoesOnWithoutANodeThatDiesDuringADump(String command) throws Exception {
         JvmProcess process = start(WRITABLE, "-ea");
         Process node = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -217,14 +326,14 @@ class ITAttachedJvm {
         assertThat(node.waitFor()).as(output).isZero();
         try (AttachedJvm jvm = AttachedJvm.to(process, THREADS)) {
             String pipe = "/tmp/" + jvm.tmp().ownName(".heap") + "/heap";
-            FutureTask<String> dump = new FutureTask<>(() -> jvm.run("GC.heap_dump -overwrite " + pipe));
+            FutureTask<String> dump = new FutureTask<>(() -> jvm.run(command + " -overwrite " + pipe));
             Thread.ofPlatform().start(dump);
             try {
                 assertThat(dump).succeedsWithin(Duration.ofMinutes(1));
                 await().untilAsserted(() ->
                         assertThat(process.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*"));
             } finally {
-                HeapDump.removePipes(jvm.tmp());
+                DumpPipes.remove(jvm.tmp());
             }
         }
     }

@@ -38,14 +38,17 @@ class ThreadDumpTest {
         return ThreadDump.parse(new ByteArrayInputStream(content));
     }
 
+    private static String digest(ThreadDump dump, Optional<ThreadDump> earlier) {
+        return new ThreadDigest(dump, earlier, ThreadList.NONE).text();
+    }
+
     private static byte[] dump(int millisOfNew) {
         return DUMP.formatted(millisOfNew).getBytes(StandardCharsets.UTF_8);
     }
 
     @Test
     void theBusiestThreadIsTheOneThatRunsNow() throws IOException {
-        assertThat(parse(dump(300))
-                        .digest(Optional.of(parse(dump(100))))
+        assertThat(digest(parse(dump(300)), Optional.of(parse(dump(100))))
                         .lines()
                         .skip(1))
                 .containsExactly(
@@ -63,10 +66,9 @@ class ThreadDumpTest {
         String shown = "  at java.net.Socket.read(Socket.java:1)\n".repeat(3) + "  ...\n"
                 + "  at Shop.spin(Shop.java:2)\n".repeat(3);
 
-        assertThat(parse(deep.getBytes(StandardCharsets.UTF_8)).digest(Optional.empty()))
+        assertThat(digest(parse(deep.getBytes(StandardCharsets.UTF_8)), Optional.empty()))
                 .contains("RUNNABLE\n" + shown + "\"old\"");
-        assertThat(parse((DeathCause.DEADLOCK_REPORT + "\n\"main\":\n" + frames).getBytes(StandardCharsets.UTF_8))
-                        .digest(Optional.empty()))
+        assertThat(digest(parse((DeathCause.DEADLOCK_REPORT + "\n\"main\":\n" + frames).getBytes(StandardCharsets.UTF_8)), Optional.empty()))
                 .endsWith("\"main\":\n" + shown.stripTrailing());
     }
 
@@ -79,7 +81,7 @@ class ThreadDumpTest {
                 + "\ny".repeat(9999);
         ThreadDump dump = parse(huge.getBytes(StandardCharsets.UTF_8));
         assertThat(dump.threads()).hasSize(4096);
-        assertThat(dump.digest(Optional.empty()))
+        assertThat(digest(dump, Optional.empty()))
                 .startsWith(DeathCause.DEADLOCK_REPORT)
                 .hasLineCount(200);
     }
@@ -94,7 +96,7 @@ class ThreadDumpTest {
                 int edge = new int[] {'\n', '"', '9', '\t', random.nextInt()}[random.nextInt(5)];
                 content[random.nextInt(content.length)] = (byte) edge;
             }
-            assertThat(parse(content).digest(Optional.empty()))
+            assertThat(digest(parse(content), Optional.empty()))
                     .as("seed %d, round %d", seed, round)
                     .startsWith("The JVM found no deadlock");
         }
