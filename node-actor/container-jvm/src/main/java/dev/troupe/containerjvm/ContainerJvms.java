@@ -3,6 +3,7 @@ package dev.troupe.containerjvm;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.host.file.DiskBudget;
+import dev.troupe.host.file.ReclaimOrder.Expendable;
 import dev.troupe.node.NodeAgentSettings;
 import dev.troupe.node.log.KeptLogs;
 import dev.troupe.node.port.JvmDumps;
@@ -57,6 +58,7 @@ public final class ContainerJvms implements JvmDumps {
     private final ControlGroupReader groups;
     private final Semaphore requests = new Semaphore(MAX_REQUESTS);
     private final Semaphore kills = new Semaphore(MAX_DUMPS_BEFORE_KILLS);
+    private final OpenDumps openDumps;
     private final Set<String> attachedPodUids = ConcurrentHashMap.newKeySet();
     private final Set<String> sweptContainerIds = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Started started;
@@ -67,11 +69,13 @@ public final class ContainerJvms implements JvmDumps {
     public ContainerJvms(NodeAgentSettings settings, boolean dumpsBeforeKill) {
         this.settings = settings;
         this.dumpsBeforeKill = dumpsBeforeKill;
+        this.openDumps = new OpenDumps(settings.paths().state());
         this.groups = new ControlGroupReader(settings.cgroupMount());
     }
 
     /** Must be called before the agent starts. */
     public void start(ChangeFeed feed, EventRecorder events, DiskBudget disk, InstantSource clock) {
+        disk.setReclaimer(Expendable.DUMPS, openDumps);
         started = new Started(
                 feed,
                 new HeapWarnings(events, clock),
@@ -211,7 +215,7 @@ public final class ContainerJvms implements JvmDumps {
     private void run(DumpRequest request, DumpTarget target, SubmissionPublisher<ByteBuffer> answer) {
         try {
             new DumpJob(request, target, started().loans(), answer)
-                    .run(settings.paths().state(), started().disk(), work -> attach(target, work));
+                    .run(openDumps, started().disk(), work -> attach(target, work));
             answer.close();
         } catch (RuntimeException e) {
             FAILURES.warn("send a dump of", request.pod(), e);

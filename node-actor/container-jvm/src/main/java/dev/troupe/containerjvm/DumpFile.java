@@ -3,7 +3,9 @@ package dev.troupe.containerjvm;
 import dev.troupe.host.file.DiskBudget;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.util.function.Consumer;
 /** A dump on the node's disk, on its way to the caller. It has no name, so nobody else can open it, and a crash leaves nothing. */
 final class DumpFile implements AutoCloseable {
     private static final int BUFFER_BYTES = 256 << 10;
+    private static final String GIVEN_UP = "the dump was deleted, because the node's disk needs its room";
 
     /** The disk is checked once for so many bytes. */
     private static final long ROOM_BYTES = 16 << 20;
@@ -50,11 +53,32 @@ final class DumpFile implements AutoCloseable {
                 requireRoom();
                 checkedUpTo = after + ROOM_BYTES;
             }
+            write(buffer);
+            bytes = after;
+        }
+    }
+
+    private void write(ByteBuffer buffer) throws IOException {
+        try {
             while (buffer.hasRemaining()) {
                 file.write(buffer);
             }
-            bytes = after;
+        } catch (ClosedChannelException e) {
+            throw new IOException(GIVEN_UP, e);
         }
+    }
+
+    /** The exception is unchecked, because an answer that has begun can only be broken off. */
+    private int read(ByteBuffer chunk, long at) throws IOException {
+        try {
+            return file.read(chunk, at);
+        } catch (ClosedChannelException e) {
+            throw new UncheckedIOException(GIVEN_UP, e);
+        }
+    }
+
+    boolean isOpen() {
+        return file.isOpen();
     }
 
     private void requireRoom() throws IOException {
@@ -68,7 +92,7 @@ final class DumpFile implements AutoCloseable {
         void sendTo(Consumer<ByteBuffer> receiver) throws IOException {
             for (long at = from; at < to; ) {
                 ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, to - at));
-                int read = dump.file.read(chunk, at);
+                int read = dump.read(chunk, at);
                 if (read < 0) {
                     throw new EOFException("the dump on the node's disk was shortened");
                 }

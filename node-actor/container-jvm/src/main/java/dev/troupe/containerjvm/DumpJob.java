@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -56,9 +55,11 @@ final class DumpJob {
      * @param start starts the thread that talks to the JVM, so that a container which hangs cannot hold this one
      * @throws CancellationException if the caller is gone
      */
-    void run(Path folder, DiskBudget disk, Executor start) {
-        try (DumpFile main = new DumpFile(folder, disk);
-                DumpFile second = new DumpFile(folder, disk)) {
+    void run(OpenDumps dumps, DiskBudget disk, Executor start) {
+        try (DumpFile main = new DumpFile(dumps.folder(), disk);
+                DumpFile second = new DumpFile(dumps.folder(), disk)) {
+            dumps.add(main);
+            dumps.add(second);
             FutureTask<List<DumpFile.Part>> taking = new FutureTask<>(() -> take(main, second, disk));
             start.execute(taking);
             try {

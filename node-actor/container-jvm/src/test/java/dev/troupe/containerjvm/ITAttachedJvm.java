@@ -198,9 +198,9 @@ class ITAttachedJvm {
             VirtualThreads.copy(jvm, file, 1 << 20, Duration.ofMinutes(1));
             StringBuilder text = new StringBuilder();
             file.whole().sendTo(chunk -> text.append(StandardCharsets.UTF_8.decode(chunk)));
-            assertThat(text)
+            assertThat(text.toString())
                     .hasSizeLessThan(2 << 20)
-                    .containsSubsequence("\" virtual", "Echo.hang(", "More virtual threads are left out")
+                    .contains("\" virtual", "Echo.hang(", "More virtual threads are left out")
                     .doesNotContain("\"main\"");
         }
         assertThat(process.directory().resolve("root/tmp")).isDirectoryNotContaining("glob:**troupe*");

@@ -42,6 +42,8 @@ public final class ReclaimOrder {
         CACHES(Need.RESERVE),
         /** Unused images that the node can pull again. */
         PULLED_IMAGES(Need.COPY),
+        /** The dumps of JVMs that are being taken or sent. */
+        DUMPS(Need.RESERVE),
         /** Incomplete copies, and the versions that only shorten the next transfer. */
         TRANSFERS(Need.RESERVE),
         /** The full copies that running backups read. */

@@ -59,6 +59,7 @@ class DiskBudgetTest {
                 .containsExactly(
                         Expendable.CACHES,
                         Expendable.PULLED_IMAGES,
+                        Expendable.DUMPS,
                         Expendable.TRANSFERS,
                         Expendable.BACKUPS_OUTSIDE_POOL,
                         Expendable.BACKUPS_IN_POOL);

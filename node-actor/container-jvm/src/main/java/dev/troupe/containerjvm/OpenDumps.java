@@ -1,0 +1,43 @@
+package dev.troupe.containerjvm;
+
+import dev.troupe.host.file.Reclaimer;
+import dev.troupe.host.file.ReclaimOrder.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The dumps on the node's disk. A dump may fill the disk up to its reserve, and stays until it is sent. If pods write meanwhile, it gives
+ * way before anything irreplaceable, such as loaded images.
+ */
+final class OpenDumps implements Reclaimer {
+    private final Path folder;
+    private final Set<DumpFile> files = ConcurrentHashMap.newKeySet();
+
+    OpenDumps(Path folder) {
+        this.folder = folder;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    void add(DumpFile file) {
+        files.removeIf(known -> !known.isOpen());
+        files.add(file);
+    }
+
+    /** A disk may show the freed space late, so the outcome is pending if a dump was ended. */
+    @Override
+    public Outcome reclaim(Lack lack) throws IOException {
+        Outcome outcome = Outcome.DONE;
+        for (DumpFile file : files) {
+            if (file.isOpen() && file.bytes() > 0 && lack.bytesOn(folder) > 0) {
+                file.close();
+                outcome = Outcome.PENDING;
+            }
+        }
+        return outcome;
+    }
+}
