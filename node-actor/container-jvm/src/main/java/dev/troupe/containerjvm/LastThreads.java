@@ -36,7 +36,7 @@ final class LastThreads {
                 "The JVM gave no thread dump in time. It may have been in a pause of its garbage collector, or short of CPU.";
         try (AttachedJvm attached = AttachedJvm.to(jvm, spareThreads)) {
             ThreadDump first = dump(attached, "Thread.print");
-            digest = new ThreadDigest(first, Optional.empty(), ThreadList.missing("the time ran out")).text();
+            digest = new ThreadDigest(first, Optional.empty(), ThreadList.LATE).text();
             if (first.deadlock().isEmpty()) {
                 refine(attached, first);
             }

@@ -17,9 +17,11 @@ record ThreadList(List<JavaThread> threads, boolean hasLocks, String gap) {
     /** The list of a JVM that is too old for virtual threads. */
     static final ThreadList NONE = new ThreadList(List.of(), false, "");
 
+    static final ThreadList LATE = missing("the time ran out");
+
     private static final int MAX_THREADS = 10_000;
 
-    static ThreadList missing(String reason) {
+    private static ThreadList missing(String reason) {
         return new ThreadList(List.of(), false, "Virtual threads were not examined, because " + reason + '.');
     }
 
@@ -29,7 +31,9 @@ record ThreadList(List<JavaThread> threads, boolean hasLocks, String gap) {
                 return NONE;
             }
             Parser parser = new Parser();
-            return parser.list(VirtualThreads.read(jvm, time, parser));
+            boolean isComplete = VirtualThreads.read(jvm, time, parser);
+            ThreadList list = parser.list(isComplete);
+            return isComplete || !list.virtual().isEmpty() ? list : LATE;
         } catch (IOException e) {
             return missing(Failures.text(e));
         }
@@ -65,7 +69,7 @@ record ThreadList(List<JavaThread> threads, boolean hasLocks, String gap) {
                             .map(JavaThread.Builder::build)
                             .toList(),
                     hasLocks,
-                    isComplete ? "" : "Any further virtual threads were not examined, for lack of time.");
+                    isComplete ? "" : "Any further virtual threads were not examined.");
         }
     }
 }
