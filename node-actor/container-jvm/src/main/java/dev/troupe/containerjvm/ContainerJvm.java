@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the JVM of one container, if it has any. Not thread-safe. */
+/** Follows the JVM of one container, if it has any. Of several, it follows the largest and counts the others. Not thread-safe. */
 final class ContainerJvm {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerJvm.class);
 
@@ -22,6 +22,7 @@ final class ContainerJvm {
 
     private final Supplier<List<Path>> processes;
     private Optional<JvmProcess> jvm = Optional.empty();
+    private List<Path> others = List.of();
     private int readingsBetweenSearches = 1;
     private int readingsUntilSearch;
     private long gcMicrosBefore;
@@ -33,10 +34,13 @@ final class ContainerJvm {
 
     /** Adds to the container's point of this reading, and returns what was read. */
     Optional<JvmReading> read(UsagePoint point) {
-        // The id of an ended process may have gone to one of another container.
-        jvm = jvm.filter(known -> processes.get().contains(known.directory()));
+        if (jvm.isPresent()) {
+            forgetEnded(processes.get());
+        }
         if (--readingsUntilSearch <= 0) {
-            Optional<JvmProcess> found = JvmProcess.largestOf(processes.get());
+            List<JvmProcess> all = JvmProcess.among(processes.get());
+            others = all.stream().skip(1).map(JvmProcess::directory).toList();
+            Optional<JvmProcess> found = all.stream().findFirst();
             if (!found.equals(jvm)) {
                 jvm = found;
                 gcMicrosBefore = -1;
@@ -45,11 +49,27 @@ final class ContainerJvm {
             readingsBetweenSearches = Math.min(2 * readingsBetweenSearches, MAX_READINGS_BETWEEN_SEARCHES);
         }
         try {
-            return jvm.isEmpty() ? Optional.empty() : Optional.of(add(jvm.get().read(), point));
+            if (jvm.isEmpty()) {
+                return Optional.empty();
+            }
+            if (!others.isEmpty()) {
+                boolean isMain = ProcessStatus.of(jvm.get().directory()).innerPid() == 1;
+                point.add(Measure.OTHER_JVMS, others.size()).add(Measure.JVM_IS_MAIN_PROCESS, isMain ? 1 : 0);
+            }
+            return Optional.of(add(jvm.get().read(), point));
         } catch (IOException e) {
             LOG.debug("a JVM has ended, or its counters cannot be read", e);
             jvm = Optional.empty();
             return Optional.empty();
+        }
+    }
+
+    /** The id of an ended process may have gone to one of another container. */
+    private void forgetEnded(List<Path> present) {
+        others = others.stream().filter(present::contains).toList();
+        jvm = jvm.filter(known -> present.contains(known.directory()));
+        if (jvm.isEmpty()) {
+            readingsUntilSearch = 0; // another JVM may be left, or may follow it
         }
     }
 

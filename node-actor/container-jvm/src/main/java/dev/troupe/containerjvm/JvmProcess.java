@@ -1,5 +1,6 @@
 package dev.troupe.containerjvm;
 
+import java.util.LinkedHashMap;
 import dev.troupe.node.usage.ControlGroupReader;
 import dev.troupe.node.usage.RunningContainer;
 import dev.troupe.protocol.usage.JavaOptions;
@@ -40,21 +41,26 @@ record JvmProcess(Path directory, Optional<CounterSource> counters, long heapOpt
 
     /** The JVM with the largest heap among some processes, which is the application and not its launcher. */
     static Optional<JvmProcess> largestOf(List<Path> processes) {
-        Optional<JvmProcess> largest = Optional.empty();
-        long largestHeap = -1;
+        return among(processes).stream().findFirst();
+    }
+
+    /** The JVMs among some processes, the one with the largest heap first. */
+    static List<JvmProcess> among(List<Path> processes) {
+        Map<JvmProcess, Long> heaps = new LinkedHashMap<>();
         for (Path process : processes) {
             try {
                 Optional<JvmProcess> found = at(process);
-                long heap = found.isPresent() ? found.get().read().heapMaxBytes() : -1;
-                if (heap > largestHeap) {
-                    largest = found;
-                    largestHeap = heap;
+                if (found.isPresent()) {
+                    heaps.put(found.get(), found.get().read().heapMaxBytes());
                 }
             } catch (IOException e) {
                 LOG.debug("the process {} has ended", process, e);
             }
         }
-        return largest;
+        return heaps.entrySet().stream()
+                .sorted(Map.Entry.<JvmProcess, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private static Optional<JvmProcess> at(Path directory) throws IOException {

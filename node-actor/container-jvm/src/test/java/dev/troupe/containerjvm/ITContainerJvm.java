@@ -117,7 +117,10 @@ class ITContainerJvm {
                 .flatMap(Process::descendants)
                 .map(process -> Path.of("/proc", Long.toString(process.pid())))
                 .toList());
-        assertThat(both.read(new UsagePoint()).map(JvmReading::heapMaxBytes)).contains(96 * MIB);
+        UsagePoint point = new UsagePoint();
+        assertThat(both.read(point).map(JvmReading::heapMaxBytes)).contains(96 * MIB);
+        assertThat(point.get(Measure.OTHER_JVMS)).isOne();
+        assertThat(point.get(Measure.JVM_IS_MAIN_PROCESS)).isZero();
     }
 
     @Test

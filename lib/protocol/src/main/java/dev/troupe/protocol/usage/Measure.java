@@ -34,7 +34,11 @@ public enum Measure {
     /** The flushes of a claim's loop device. */
     FLUSHES(true),
     /** The time that these flushes took. */
-    FLUSH_MILLIS(true);
+    FLUSH_MILLIS(true),
+    /** The JVMs in a container beside the one that is measured. */
+    OTHER_JVMS(false),
+    /** 1 if the measured JVM is its container's main process, whose end is that of the container. */
+    JVM_IS_MAIN_PROCESS(false);
 
     private final boolean summed;
 
