@@ -46,7 +46,7 @@ interface Difference extends Partial<Place> {
 
 interface Explanation {
   /** why the last run of a container has died, and what to change */
-  diagnoses?: { container: string; text: string }[];
+  diagnoses?: { container: string; text: string; running?: boolean }[];
   /** the most likely cause first */
   differences?: Difference[];
   guard?: { reason: string; message: string };
@@ -82,9 +82,9 @@ function Answers(props: ObjectProps) {
   return (
     <>
       <Missing notes={answer.value.missing} />
-      {diagnoses.map(({ container, text }, index) => (
+      {diagnoses.map(({ container, text, running }, index) => (
         <div key={index} class="time-panel why-diagnosis">
-          <h2>Why container {container} died</h2>
+          <h2>{running ? `Container ${container} is out of memory` : `Why container ${container} died`}</h2>
           <p>{text}</p>
         </div>
       ))}

@@ -1,5 +1,6 @@
 package dev.troupe.history.logs;
 
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
@@ -23,20 +24,39 @@ public record RunTail(List<String> lines, String failure) {
 
     private static final int MAX_CHARACTERS = 4096;
 
+    public static final int MAX_MATCHES = 1000;
+
     /** Waits for the node. The caller must have checked the right to read the pod's logs. */
     public static RunTail search(LogTails nodes, StoredObject pod, String container, int attempt, InstantSource clock) {
+        LogSearch search = new LogSearch(scope(pod), container, attempt, 0, Long.MAX_VALUE, "", false, MAX_LINES, false);
+        Collected collected = collect(nodes, pod, search, clock);
+        String text = String.join("\n", collected.lines);
+        String end = text.substring(Math.max(0, text.length() - MAX_CHARACTERS));
+        return new RunTail(end.lines().toList(), collected.failure);
+    }
+
+    /** As {@link #search}, for the lines since a time that contain a text. It returns the last {@value #MAX_MATCHES} of them. */
+    public static RunTail containing(
+            LogTails nodes, StoredObject pod, String container, int attempt, String text, Instant since, InstantSource clock) {
+        LogSearch search = new LogSearch(
+                scope(pod), container, attempt, LogSearch.nanos(since), Long.MAX_VALUE, text, false, MAX_MATCHES, false);
+        Collected collected = collect(nodes, pod, search, clock);
+        return new RunTail(collected.lines, collected.failure);
+    }
+
+    private static LogSearch.Scope scope(StoredObject pod) {
         String name = Resources.PODS + '/' + pod.key().name();
-        LogSearch.Scope scope = new LogSearch.Scope(pod.key().namespace(), "", name, PastLog.uidOnNode(pod));
-        LogSearch search = new LogSearch(scope, container, attempt, 0, Long.MAX_VALUE, "", false, MAX_LINES, false);
+        return new LogSearch.Scope(pod.key().namespace(), "", name, PastLog.uidOnNode(pod));
+    }
+
+    private static Collected collect(LogTails nodes, StoredObject pod, LogSearch search, InstantSource clock) {
         Collected collected = new Collected();
         try (LogMerge merge = new LogMerge(nodes::search, search, collected)) {
             merge.run(() -> List.of(pod.header().nodeName()), clock);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String text = String.join("\n", collected.lines);
-        String end = text.substring(Math.max(0, text.length() - MAX_CHARACTERS));
-        return new RunTail(end.lines().toList(), collected.failure);
+        return collected;
     }
 
     private static final class Collected implements LogMerge.Sink {

@@ -1,7 +1,6 @@
 package dev.troupe.history.usage;
 
 import dev.troupe.protocol.usage.JavaOptions;
-import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.UsagePoint;
 import java.util.List;
 
@@ -11,7 +10,7 @@ import java.util.List;
  * @param options those that the container's spec shows
  * @param limit its memory limit in bytes; 0 for none
  * @param readings those of its last two minutes, the oldest first
- * @param lines the last that it has logged
+ * @param lines those with an OutOfMemoryError shortly before its end, and then the last that it has logged
  * @param threads the lines of the digest of its thread dump
  */
 public record EndedRun(
@@ -24,9 +23,6 @@ public record EndedRun(
 
     /** The last reading that knows the JVM's heap; an empty point if there is none. */
     UsagePoint lastOfJvm() {
-        return readings.reversed().stream()
-                .filter(point -> point.get(Measure.HEAP_MAX_BYTES) > 0)
-                .findFirst()
-                .orElseGet(UsagePoint::new);
+        return MemoryErrors.lastOfJvm(readings);
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.history.usage;
 
+import java.util.Collections;
 import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.protocol.object.StoredObject;
@@ -19,7 +20,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Asks a pod's node for the last readings of runs that have ended, for one request. A node that does not answer is asked only once. */
+/** Asks a pod's node for the readings of its containers, for one request. A node that does not answer is asked only once. */
 public final class RunReadings {
     private static final int STEPS = 12;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -44,12 +45,18 @@ public final class RunReadings {
 
     /** Waits for the node, for three seconds at most. */
     public Readings of(StoredObject pod, String container, Instant started, Instant ended) {
-        return known.computeIfAbsent(List.of(container, ended), _ -> ask(pod, container, started, ended));
+        Instant lastSteps = ended.minusSeconds((long) STEPS * resolutionAt(ended).stepSeconds());
+        Instant since = Collections.max(List.of(started, lastSteps));
+        return known.computeIfAbsent(List.of(container, ended), _ -> between(pod, container, since, ended));
     }
 
-    private Readings ask(StoredObject pod, String container, Instant started, Instant ended) {
-        UsageResolution resolution =
-                nodes.resolutionAt(Duration.between(ended, parts.clock().instant()));
+    private UsageResolution resolutionAt(Instant time) {
+        return nodes.resolutionAt(Duration.between(time, parts.clock().instant()));
+    }
+
+    /** As {@link #of}, for a whole period within one run. */
+    public Readings between(StoredObject pod, String container, Instant since, Instant ended) {
+        UsageResolution resolution = resolutionAt(ended);
         NavigableMap<Long, UsagePoint> points = new TreeMap<>();
         long created = pod.metadata().creationTimestamp().getEpochSecond();
         if (!new UsageRights(parts, caller, pod.key().namespace())
@@ -63,7 +70,7 @@ public final class RunReadings {
         // Single readings have their exact time, so none of the previous or the next run is among them.
         long step = resolution == UsageResolution.FINE ? 1 : resolution.stepSeconds();
         long to = ended.getEpochSecond();
-        long from = Math.max(started.getEpochSecond(), to - (long) STEPS * resolution.stepSeconds());
+        long from = Math.min(since.getEpochSecond(), to);
         String node = pod.header().nodeName();
         UsageQuery query = new UsageQuery(
                 UsageResolution.floor(from, step),

@@ -1,5 +1,7 @@
 package dev.troupe.history.why;
 
+import dev.troupe.history.usage.MemoryErrors;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
@@ -77,6 +79,11 @@ record LastLines(HistoryParts parts, LogTails nodes) {
                         : explanation.runs().stream().anyMatch(run -> run.hasLogged(tail)))
                 .toList();
         return withKeptLogs(pod, explanation.isEndedPod() ? ContainerRun.last(pod) : explanation.runs(), wanted);
+    }
+
+    /** The lines of a run that have an {@code OutOfMemoryError}, however much follows them. Empty if the node does not answer. */
+    List<String> memoryErrors(StoredObject pod, String container, int attempt, Instant since) {
+        return RunTail.containing(nodes, pod, container, attempt, MemoryErrors.TEXT, since, parts.clock()).lines();
     }
 
     /** A node has the last lines of only the latest runs at hand. Those of earlier runs are in its kept logs. */

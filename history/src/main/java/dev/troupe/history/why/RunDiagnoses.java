@@ -1,5 +1,6 @@
 package dev.troupe.history.why;
 
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.chaos.fault.Symptom;
@@ -18,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells why the containers of an explained pod have died, from what the caller may see of their usage and logs. */
-record RunDiagnoses(Explanation explanation, RunReadings readings) {
+record RunDiagnoses(Explanation explanation, RunReadings readings, LastLines lastLines) {
+    /** A JVM that has lived longer after an error has died of something else. */
+    private static final Duration ERROR_TO_DEATH = Duration.ofMinutes(1);
+
     /** @param logs the last lines of the runs */
     List<WhyResponse.Diagnosis> from(List<JsonNode> logs) {
         List<WhyResponse.Diagnosis> diagnoses = new ArrayList<>();
@@ -27,7 +31,7 @@ record RunDiagnoses(Explanation explanation, RunReadings readings) {
         for (ContainerRun run : runs) {
             for (DeathDiagnosis diagnosis : DeathDiagnosis.of(ended(run, logs))) {
                 diagnoses.add(new WhyResponse.Diagnosis(
-                        run.container(), diagnosis.cause().text(), diagnosis.text()));
+                        run.container(), diagnosis.cause().text(), diagnosis.text(), false));
             }
         }
         return diagnoses;
@@ -53,8 +57,18 @@ record RunDiagnoses(Explanation explanation, RunReadings readings) {
                 JavaOptions.inSpec(spec(pod, run.container())),
                 pod.asPod().spec().memoryLimitBytes(run.container()),
                 points(pod, run, end),
-                tail.path("lines").valueStream().map(JsonNode::asText).toList(),
+                evidence(pod, run, end, tail),
                 tail.path("threads").valueStream().map(JsonNode::asText).toList());
+    }
+
+    /** The last lines are for display, and a stack trace pushes its error out of them. Without any, the caller may not read the log, or it is empty. */
+    private List<String> evidence(StoredObject pod, ContainerRun run, EndedRun.End end, JsonNode tail) {
+        List<String> lines = new ArrayList<>();
+        if (!tail.path("lines").isEmpty() && end != EndedRun.End.OUT_OF_MEMORY && run.finishedAt() instanceof Instant ended) {
+            lines.addAll(lastLines.memoryErrors(pod, run.container(), run.attempt(), ended.minus(ERROR_TO_DEATH)));
+        }
+        tail.path("lines").forEach(line -> lines.add(line.asText()));
+        return lines;
     }
 
     /** Coarse readings mix a run with others. They still tell the size of its heap, but not what it did. */

@@ -1,5 +1,8 @@
 package dev.troupe.history.why;
 
+import dev.troupe.api.Conditions;
+import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.api.Resources;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.apiserver.node.LogTails;
@@ -77,7 +80,7 @@ public final class WhyRoute implements HistoryRoute {
         Found found = find(allowed, revision, visible, present);
         RunReadings readings = new RunReadings(parts, usages, caller);
         if (query.has("only")) {
-            return new Diagnoses(diagnoses(found.explanation(), readings, logs(found.explanation(), found.logs())));
+            return new Diagnoses(diagnoses(found, readings, logs(found.explanation(), found.logs()), now));
         }
         Instant time = now ? parts.clock().instant() : timeOf(parts.moment(query, "at"), revision);
         Explanation explanation = withChaos(found.explanation(), visible, revision, time);
@@ -119,12 +122,26 @@ public final class WhyRoute implements HistoryRoute {
                 memory,
                 logs.tails(),
                 logs.note(),
-                diagnoses(explanation, readings, logs));
+                diagnoses(new Found(explanation, found.logs()), readings, logs, now));
     }
 
-    private static List<WhyResponse.Diagnosis> diagnoses(
-            Explanation explanation, RunReadings readings, LastLines.Fetched logs) {
-        return new RunDiagnoses(explanation, readings).from(Objects.requireNonNullElse(logs.tails(), List.of()));
+    /** @param now whether the question is about the present */
+    private List<WhyResponse.Diagnosis> diagnoses(Found found, RunReadings readings, LastLines.Fetched logs, boolean now) {
+        List<WhyResponse.Diagnosis> diagnoses = new ArrayList<>(new RunDiagnoses(found.explanation(), readings, lastLines)
+                .from(Objects.requireNonNullElse(logs.tails(), List.of())));
+        JournalEntry last = found.explanation().last();
+        if (now && found.logs() && last.exists() && isOnReadyNode(last.object())) {
+            diagnoses.addAll(new RunningJvms(lastLines, readings, parts.clock().instant()).diagnose(last.object()));
+        }
+        return diagnoses;
+    }
+
+    /** The answer should not wait for a node that is known to be away. */
+    private boolean isOnReadyNode(StoredObject pod) {
+        return parts.feed()
+                .find(ResourceKey.clusterScoped(Resources.NODES, pod.header().nodeName()))
+                .filter(node -> Conditions.isTrue(node.view(), "Ready"))
+                .isPresent();
     }
 
     /** @param revision the largest number for the present */
@@ -135,7 +152,7 @@ public final class WhyRoute implements HistoryRoute {
             List<String> warnings =
                     revision == Long.MAX_VALUE ? present.warnings(last.entry().object()) : List.of();
             Explanation explanation = Explanation.of(search, last, visible::shows, warnings);
-            boolean logs = hasLogs(explanation) && lastLines.mayRead(present.caller(), last.entry(), search.anew());
+            boolean logs = isBoundPod(last.entry()) && lastLines.mayRead(present.caller(), last.entry(), search.anew());
             return new Found(explanation, logs);
         });
     }
@@ -209,6 +226,10 @@ public final class WhyRoute implements HistoryRoute {
             }
         }
         return parts.history().space().missing(0, revision, resources::contains);
+    }
+
+    private static boolean isBoundPod(JournalEntry entry) {
+        return entry.key().resource().equals(Resources.PODS) && !entry.object().header().nodeName().isEmpty();
     }
 
     private static boolean hasLogs(Explanation explanation) {

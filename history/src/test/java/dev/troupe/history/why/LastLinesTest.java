@@ -1,5 +1,9 @@
 package dev.troupe.history.why;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The last lines in {@code why}. The fake node has only those of the first run at hand. */
 final class LastLinesTest {
+    private final List<LogSearch> searches = new CopyOnWriteArrayList<>();
     private ServerFixture server;
     private Incident shop;
 
@@ -39,8 +44,15 @@ final class LastLinesTest {
     }
 
     private void keep(String line) {
-        String json = Json.object().put("time", LogSearches.time(1)).put("line", line) + "\n";
-        server.nodes.found = () -> BodyPublishers.ofString(json);
+        answer(_ -> line);
+    }
+
+    private void answer(Function<LogSearch, String> line) {
+        server.nodes.found = () -> {
+            LogSearch search = Objects.requireNonNull(server.nodes.lastSearch);
+            searches.add(search);
+            return BodyPublishers.ofString(Json.object().put("time", LogSearches.time(1)).put("line", line.apply(search)) + "\n");
+        };
     }
 
     @Test
@@ -51,9 +63,19 @@ final class LastLinesTest {
         assertThat(response.path("logs"))
                 .containsExactly(Json.read("{\"container\": \"c\", \"attempt\": 1, \"lines\": [\"boom\"]}"));
         assertThat(response.path("logsNote").asText()).isEmpty();
-        assertThat(server.nodes.lastSearch)
+        assertThat(searches.getFirst())
                 .extracting(LogSearch::scope, LogSearch::container, LogSearch::attempt, LogSearch::tail)
                 .containsExactly(new LogSearch.Scope("shop", "", "pods/web-a", "pod-1"), "c", 1, 20);
+    }
+
+    @Test
+    void findsAnOutOfMemoryErrorAboveTheLastLines() throws Exception {
+        answer(search -> search.grep().isEmpty() ? "\tat framework" : "java.lang.OutOfMemoryError: Java heap space");
+
+        JsonNode response = why();
+
+        assertThat(response.at("/logs/0/lines").toString()).doesNotContain("OutOfMemoryError");
+        assertThat(response.at("/diagnoses/0/cause").asText()).isEqualTo("heap-full");
     }
 
     @Test

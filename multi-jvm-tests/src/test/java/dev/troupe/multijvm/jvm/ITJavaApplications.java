@@ -73,6 +73,7 @@ class ITJavaApplications {
         deploy("needs-heap", "grows, '200'", "-Xmx320m -Xmn8m", "memory: 160Mi", "");
         deploy("full-heap", "grows, '80'", "-Xmx64m -XX:+ExitOnOutOfMemoryError", "memory: 160Mi", "");
         deploy("outside", "direct, '140'", "-Xmx32m -XX:MaxDirectMemorySize=1g", "memory: 144Mi", "");
+        deploy("survives", "survives, '36'", "-Xmx64m", "memory: 256Mi", "");
         deploy("deadlock", "deadlock", "", "memory: 160Mi", PROBE);
         deploy("spins", "spins", "-Xrs", "cpu: 200m", PROBE);
         deploy("pauses", "pauses", "-Xmx128m -XX:+DisableAttachMechanism", "cpu: 200m", PROBE);
@@ -166,6 +167,16 @@ class ITJavaApplications {
         awaitTrue("the pod is replaced", () -> !pod(app).isEmpty() && !pod(app).contains(before));
         awaitWell(app);
         assertThat(troupe.run("advise", "deploy/" + app)).doesNotContain("-Xmx", "startupProbe");
+    }
+
+    @Test
+    void whyAndAdviseNoticeAJvmThatSurvivesItsErrors() {
+        assertThat(awaitDeath("survives", "heap-full"))
+                .containsSubsequence("Container app is out of memory:", "still runs", "OutOfMemoryError 3 times");
+        assertThat(restarts("survives")).isZero();
+        assertThat(troupe.run("advise", "deploy/survives"))
+                .contains("OutOfMemoryError 3 times")
+                .doesNotContain("No change is advised");
     }
 
     @Test

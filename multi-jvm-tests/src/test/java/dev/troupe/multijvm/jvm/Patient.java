@@ -41,6 +41,7 @@ public final class Patient {
             case "grows" -> grow(mebibytes, () -> KEPT.add(new byte[PIECE]));
             case "direct" -> grow(mebibytes, () -> KEPT.add(ByteBuffer.allocateDirect(PIECE)));
             case "keeps" -> keep(mebibytes);
+            case "survives" -> surviveFullHeap(mebibytes);
             case "deadlock" -> deadlock();
             case "spins" -> withoutHealth(() -> work(Duration.ofHours(1)));
             case "pauses" -> withoutHealth(Patient::collectForEver);
@@ -71,6 +72,18 @@ public final class Patient {
             KEPT.add(new byte[PIECE]);
         }
         System.gc();
+    }
+
+    /** As a servlet container does, it logs each error with a long stack trace, and goes on. */
+    private static void surviveFullHeap(int mebibytes) {
+        keep(mebibytes);
+        for (int request = 0; request < 3; request++) {
+            try {
+                garbage = new byte[mebibytes * MIB];
+            } catch (OutOfMemoryError full) {
+                System.out.println(full + "\n\tat framework".repeat(40));
+            }
+        }
     }
 
     private static void makeGarbage() {

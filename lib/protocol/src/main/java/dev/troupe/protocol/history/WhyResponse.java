@@ -42,6 +42,11 @@ public record WhyResponse(
     /** An earlier object of the same name, with the revision and the time of its deletion. */
     public record Predecessor(String uid, long revision, String at) {}
 
-    /** Why a container has died: the cause is a word for scripts, and the text is for people. */
-    public record Diagnosis(String container, String cause, String text) {}
+    /**
+     * Why a container has died: the cause is a word for scripts, and the text is for people.
+     *
+     * @param running whether it is about the present run, which is ill but has not died
+     */
+    public record Diagnosis(
+            String container, String cause, String text, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean running) {}
 }
