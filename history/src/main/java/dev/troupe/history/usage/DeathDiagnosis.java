@@ -50,10 +50,12 @@ public record DeathDiagnosis(DeathCause cause, String text) {
         if (MemoryErrors.isFull(run.lastOfJvm())) {
             return Optional.of(MemoryErrors.fullHeap(run, evidence));
         }
+        boolean knowsSurvivors = run.lastOfJvm().get(Measure.HEAP_SURVIVED_BYTES) > 0;
         return Optional.of(new DeathDiagnosis(
                 DeathCause.LONG_PAUSES,
                 "Its JVM had long pauses: " + evidence
-                        + ", although its heap was not full. More CPU, another collector, or a probe"
+                        + (knowsSurvivors ? ", although its heap was not full" : "")
+                        + ". More CPU, another collector, or a probe"
                         + " with a longer timeout may help."));
     }
 

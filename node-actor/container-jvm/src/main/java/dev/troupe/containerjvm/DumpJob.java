@@ -89,7 +89,7 @@ final class DumpJob {
                 }
                 case HEAP -> {
                     JvmReading reading = process.read();
-                    disk.requireRoom(reading.heapSurvivedBytes());
+                    disk.requireRoom(reading.heapLiveBytes());
                     long heap = reading.heapMaxBytes();
                     try (HeapDump dump = new HeapDump(jvm)) {
                         long maxBytes =
