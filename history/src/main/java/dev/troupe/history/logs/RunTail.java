@@ -1,6 +1,5 @@
 package dev.troupe.history.logs;
 
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.Resources;
@@ -9,6 +8,7 @@ import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,8 @@ public record RunTail(List<String> lines, String failure) {
 
     /** Waits for the node. The caller must have checked the right to read the pod's logs. */
     public static RunTail search(LogTails nodes, StoredObject pod, String container, int attempt, InstantSource clock) {
-        LogSearch search = new LogSearch(scope(pod), container, attempt, 0, Long.MAX_VALUE, "", false, MAX_LINES, false);
+        LogSearch search =
+                new LogSearch(scope(pod), container, attempt, 0, Long.MAX_VALUE, "", false, MAX_LINES, false);
         Collected collected = collect(nodes, pod, search, clock);
         String text = String.join("\n", collected.lines);
         String end = text.substring(Math.max(0, text.length() - MAX_CHARACTERS));
@@ -37,9 +38,23 @@ public record RunTail(List<String> lines, String failure) {
 
     /** As {@link #search}, for the lines since a time that contain a text. It returns the last {@value #MAX_MATCHES} of them. */
     public static RunTail containing(
-            LogTails nodes, StoredObject pod, String container, int attempt, String text, Instant since, InstantSource clock) {
+            LogTails nodes,
+            StoredObject pod,
+            String container,
+            int attempt,
+            String text,
+            Instant since,
+            InstantSource clock) {
         LogSearch search = new LogSearch(
-                scope(pod), container, attempt, LogSearch.nanos(since), Long.MAX_VALUE, text, false, MAX_MATCHES, false);
+                scope(pod),
+                container,
+                attempt,
+                LogSearch.nanos(since),
+                Long.MAX_VALUE,
+                text,
+                false,
+                MAX_MATCHES,
+                false);
         Collected collected = collect(nodes, pod, search, clock);
         return new RunTail(collected.lines, collected.failure);
     }

@@ -1,10 +1,10 @@
 package dev.troupe.history.usage;
 
 import dev.troupe.history.logs.RunTail;
-import java.util.Collections;
 import dev.troupe.protocol.usage.DeathCause;
 import dev.troupe.protocol.usage.Measure;
 import dev.troupe.protocol.usage.UsagePoint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,6 +1,5 @@
 package dev.troupe.history.usage;
 
-import java.util.Collections;
 import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.history.query.HistoryParts;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,6 +12,7 @@ import dev.troupe.protocol.usage.UsageSource;
 import dev.troupe.protocol.usage.UsageTable;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,8 @@ public final class RunReadings {
 
     /** Waits for the node, for three seconds at most. */
     public Readings of(StoredObject pod, String container, Instant started, Instant ended) {
-        Instant lastSteps = ended.minusSeconds((long) STEPS * resolutionAt(ended).stepSeconds());
+        Instant lastSteps =
+                ended.minusSeconds((long) STEPS * resolutionAt(ended).stepSeconds());
         Instant since = Collections.max(List.of(started, lastSteps));
         return known.computeIfAbsent(List.of(container, ended), _ -> between(pod, container, since, ended));
     }

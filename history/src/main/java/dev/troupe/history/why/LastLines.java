@@ -1,7 +1,5 @@
 package dev.troupe.history.why;
 
-import dev.troupe.history.usage.MemoryErrors;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Failures;
@@ -13,9 +11,11 @@ import dev.troupe.authorization.Authorizer;
 import dev.troupe.history.logs.PastLog;
 import dev.troupe.history.logs.RunTail;
 import dev.troupe.history.query.HistoryParts;
+import dev.troupe.history.usage.MemoryErrors;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,8 @@ record LastLines(HistoryParts parts, LogTails nodes) {
 
     /** The lines of a run that have an {@code OutOfMemoryError}, however much follows them. Empty if the node does not answer. */
     List<String> memoryErrors(StoredObject pod, String container, int attempt, Instant since) {
-        return RunTail.containing(nodes, pod, container, attempt, MemoryErrors.TEXT, since, parts.clock()).lines();
+        return RunTail.containing(nodes, pod, container, attempt, MemoryErrors.TEXT, since, parts.clock())
+                .lines();
     }
 
     /** A node has the last lines of only the latest runs at hand. Those of earlier runs are in its kept logs. */

@@ -1,6 +1,5 @@
 package dev.troupe.history.why;
 
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.chaos.fault.Symptom;
@@ -12,6 +11,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.usage.JavaOptions;
 import dev.troupe.protocol.usage.UsagePoint;
 import dev.troupe.protocol.usage.UsageResolution;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,9 @@ record RunDiagnoses(Explanation explanation, RunReadings readings, LastLines las
     /** The last lines are for display, and a stack trace pushes its error out of them. Without any, the caller may not read the log, or it is empty. */
     private List<String> evidence(StoredObject pod, ContainerRun run, EndedRun.End end, JsonNode tail) {
         List<String> lines = new ArrayList<>();
-        if (!tail.path("lines").isEmpty() && end != EndedRun.End.OUT_OF_MEMORY && run.finishedAt() instanceof Instant ended) {
+        if (!tail.path("lines").isEmpty()
+                && end != EndedRun.End.OUT_OF_MEMORY
+                && run.finishedAt() instanceof Instant ended) {
             lines.addAll(lastLines.memoryErrors(pod, run.container(), run.attempt(), ended.minus(ERROR_TO_DEATH)));
         }
         tail.path("lines").forEach(line -> lines.add(line.asText()));

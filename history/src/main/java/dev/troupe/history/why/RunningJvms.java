@@ -22,8 +22,9 @@ record RunningJvms(LastLines logs, RunReadings readings, Instant now) {
 
     List<WhyResponse.Diagnosis> diagnose(StoredObject pod) {
         return ContainerRun.statuses(pod)
-                .flatMap(status -> diagnose(pod, status).stream().map(found -> new WhyResponse.Diagnosis(
-                        Json.text(status, "name"), found.cause().text(), found.text(), true)))
+                .flatMap(status -> diagnose(pod, status).stream()
+                        .map(found -> new WhyResponse.Diagnosis(
+                                Json.text(status, "name"), found.cause().text(), found.text(), true)))
                 .toList();
     }
 
@@ -34,7 +35,8 @@ record RunningJvms(LastLines logs, RunReadings readings, Instant now) {
         }
         String container = Json.text(status, "name");
         Instant since = Collections.max(List.of(started, now.minus(PERIOD)));
-        List<UsagePoint> points = List.copyOf(readings.between(pod, container, since, now).points().values());
+        List<UsagePoint> points = List.copyOf(
+                readings.between(pod, container, since, now).points().values());
         if (points.stream().noneMatch(point -> point.get(Measure.HEAP_MAX_BYTES) > 0)) {
             return Optional.empty();
         }

@@ -1,10 +1,9 @@
 package dev.troupe.history.why;
 
-import dev.troupe.api.Conditions;
-import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.api.Resources;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Conditions;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.apiserver.node.LogTails;
 import dev.troupe.apiserver.node.PastUsages;
 import dev.troupe.history.query.GitOpsPast;
@@ -27,6 +26,7 @@ import dev.troupe.protocol.history.WhyDifference;
 import dev.troupe.protocol.history.WhyMemory;
 import dev.troupe.protocol.history.WhyResponse;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -126,9 +126,11 @@ public final class WhyRoute implements HistoryRoute {
     }
 
     /** @param now whether the question is about the present */
-    private List<WhyResponse.Diagnosis> diagnoses(Found found, RunReadings readings, LastLines.Fetched logs, boolean now) {
-        List<WhyResponse.Diagnosis> diagnoses = new ArrayList<>(new RunDiagnoses(found.explanation(), readings, lastLines)
-                .from(Objects.requireNonNullElse(logs.tails(), List.of())));
+    private List<WhyResponse.Diagnosis> diagnoses(
+            Found found, RunReadings readings, LastLines.Fetched logs, boolean now) {
+        List<WhyResponse.Diagnosis> diagnoses =
+                new ArrayList<>(new RunDiagnoses(found.explanation(), readings, lastLines)
+                        .from(Objects.requireNonNullElse(logs.tails(), List.of())));
         JournalEntry last = found.explanation().last();
         if (now && found.logs() && last.exists() && isOnReadyNode(last.object())) {
             diagnoses.addAll(new RunningJvms(lastLines, readings, parts.clock().instant()).diagnose(last.object()));
@@ -229,7 +231,8 @@ public final class WhyRoute implements HistoryRoute {
     }
 
     private static boolean isBoundPod(JournalEntry entry) {
-        return entry.key().resource().equals(Resources.PODS) && !entry.object().header().nodeName().isEmpty();
+        return entry.key().resource().equals(Resources.PODS)
+                && !entry.object().header().nodeName().isEmpty();
     }
 
     private static boolean hasLogs(Explanation explanation) {

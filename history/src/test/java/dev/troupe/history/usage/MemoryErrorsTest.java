@@ -25,8 +25,10 @@ class MemoryErrorsTest {
     }
 
     private static DeathDiagnosis running(int errors, long... survived) {
-        List<UsagePoint> readings = LongStream.of(survived).mapToObj(MemoryErrorsTest::reading).toList();
-        return MemoryErrors.ofRunning(Collections.nCopies(errors, ERROR), readings).orElseThrow();
+        List<UsagePoint> readings =
+                LongStream.of(survived).mapToObj(MemoryErrorsTest::reading).toList();
+        return MemoryErrors.ofRunning(Collections.nCopies(errors, ERROR), readings)
+                .orElseThrow();
     }
 
     @ParameterizedTest

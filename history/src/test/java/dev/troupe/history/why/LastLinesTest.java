@@ -1,9 +1,5 @@
 package dev.troupe.history.why;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +11,10 @@ import dev.troupe.protocol.node.LogSearch;
 import dev.troupe.testkit.Builders;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +51,8 @@ final class LastLinesTest {
         server.nodes.found = () -> {
             LogSearch search = Objects.requireNonNull(server.nodes.lastSearch);
             searches.add(search);
-            return BodyPublishers.ofString(Json.object().put("time", LogSearches.time(1)).put("line", line.apply(search)) + "\n");
+            return BodyPublishers.ofString(
+                    Json.object().put("time", LogSearches.time(1)).put("line", line.apply(search)) + "\n");
         };
     }
 

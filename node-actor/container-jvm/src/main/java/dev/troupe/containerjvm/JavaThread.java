@@ -110,9 +110,7 @@ record JavaThread(
                     awaited = Optional.of(new Lock(lock, type, true));
                     released = lock;
                 }
-                case "parking to wait for" ->
-                    awaited = Optional.of(
-                            new Lock(lock, type, isConcurrentLock(type)));
+                case "parking to wait for" -> awaited = Optional.of(new Lock(lock, type, isConcurrentLock(type)));
                 case "waiting on" -> released = lock;
                 default -> {}
             }

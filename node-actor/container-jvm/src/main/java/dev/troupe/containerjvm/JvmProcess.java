@@ -1,6 +1,5 @@
 package dev.troupe.containerjvm;
 
-import java.util.LinkedHashMap;
 import dev.troupe.node.usage.ControlGroupReader;
 import dev.troupe.node.usage.RunningContainer;
 import dev.troupe.protocol.usage.JavaOptions;
@@ -10,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -70,8 +70,8 @@ final class LockWaits {
         return byWaiter.values().stream()
                 .filter(wait -> wait.waiter().isVirtual())
                 .map(this::chain)
-                .filter(chain ->
-                        chain.getLast().holder().id() == chain.getFirst().waiter().id())
+                .filter(chain -> chain.getLast().holder().id()
+                        == chain.getFirst().waiter().id())
                 .findFirst()
                 .orElse(List.of());
     }

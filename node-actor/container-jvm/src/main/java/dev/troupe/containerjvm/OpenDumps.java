@@ -1,7 +1,7 @@
 package dev.troupe.containerjvm;
 
-import dev.troupe.host.file.Reclaimer;
 import dev.troupe.host.file.ReclaimOrder.Outcome;
+import dev.troupe.host.file.Reclaimer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

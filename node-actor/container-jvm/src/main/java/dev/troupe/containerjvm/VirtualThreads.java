@@ -55,8 +55,8 @@ final class VirtualThreads {
                 }
                 String result = end.get();
                 if (!result.startsWith("0\nCreated")) {
-                    throw new IOException("the JVM has not finished their dump: "
-                            + StackTop.shortened(result.replace('\n', ' ')));
+                    throw new IOException(
+                            "the JVM has not finished their dump: " + StackTop.shortened(result.replace('\n', ' ')));
                 }
                 return true;
             } catch (ExecutionException e) {

@@ -175,9 +175,7 @@ class ITAttachedJvm {
                 start("two", () -> { synchronized (B) { synchronized (A) {} } });
                 GO.release();
                 settle(one, Thread.State.BLOCKED);""");
-        assertThat(threads(jvm))
-                .startsWith(DeathCause.DEADLOCK_REPORT)
-                .contains("held by \"one\"", "held by \"two\"");
+        assertThat(threads(jvm)).startsWith(DeathCause.DEADLOCK_REPORT).contains("held by \"one\"", "held by \"two\"");
     }
 
     @Test

@@ -97,8 +97,11 @@ class ITCollectors {
     }
 
     private Allocator start(int jdk, String options) throws IOException {
-        String home = jdk == Runtime.version().feature() ? System.getProperty("java.home") : System.getenv("JDK_" + jdk);
-        assertThat(home).as("the variable JDK_%d, with the folder of that JDK", jdk).isNotNull();
+        String home =
+                jdk == Runtime.version().feature() ? System.getProperty("java.home") : System.getenv("JDK_" + jdk);
+        assertThat(home)
+                .as("the variable JDK_%d, with the folder of that JDK", jdk)
+                .isNotNull();
         List<String> command = new ArrayList<>(List.of(home + "/bin/java", "-Xms128m", "-Xmx256m", "-Xlog:disable"));
         command.addAll(List.of(options.split(" ", -1)));
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", files.toString(), "Allocator"));
@@ -202,8 +205,7 @@ class ITCollectors {
     @CsvSource({"waste 0, which is nearly full", "release 0, the container's limit leaves"})
     void aRecordingTellsGarbageFromAFullHeapWithoutSurvivors(String command, String refusal) throws Exception {
         Allocator allocator = start(
-                25,
-                "-Xms64m -Xmx64m -XX:+UnlockDiagnosticVMOptions -XX:+UseShenandoahGC -XX:ShenandoahGCMode=passive");
+                25, "-Xms64m -Xmx64m -XX:+UnlockDiagnosticVMOptions -XX:+UseShenandoahGC -XX:ShenandoahGCMode=passive");
         allocator.ask("keep 20");
         allocator.ask(command);
         await().atMost(Duration.ofMinutes(1)).until(() -> allocator.jvm().read().heapUsedBytes() > 50 * MIB);

@@ -68,7 +68,9 @@ class ThreadDumpTest {
 
         assertThat(digest(parse(deep.getBytes(StandardCharsets.UTF_8)), Optional.empty()))
                 .contains("RUNNABLE\n" + shown + "\"old\"");
-        assertThat(digest(parse((DeathCause.DEADLOCK_REPORT + "\n\"main\":\n" + frames).getBytes(StandardCharsets.UTF_8)), Optional.empty()))
+        assertThat(digest(
+                        parse((DeathCause.DEADLOCK_REPORT + "\n\"main\":\n" + frames).getBytes(StandardCharsets.UTF_8)),
+                        Optional.empty()))
                 .endsWith("\"main\":\n" + shown.stripTrailing());
     }
 

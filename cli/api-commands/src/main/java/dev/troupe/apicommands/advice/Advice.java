@@ -45,7 +45,8 @@ public final class Advice {
         for (String list : List.of("initContainers", "containers")) {
             for (JsonNode container : pod.path(list)) {
                 ContainerAdvice advice = new ContainerAdvice(container, usage, pods, limitRanges, comments);
-                advice.entry(namespace()).ifPresent(entry -> changes.withArray(list).add(entry));
+                advice.entry(namespace())
+                        .ifPresent(entry -> changes.withArray(list).add(entry));
                 lowers |= advice.lowers();
                 needsAttention |= advice.needsAttention();
             }

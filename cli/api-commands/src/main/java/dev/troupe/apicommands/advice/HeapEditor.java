@@ -60,8 +60,9 @@ final class HeapEditor {
         return Stream.of(variable, JavaOptions.OVERRIDES)
                 .filter(this::isIgnored)
                 .findFirst()
-                .map(name -> "Its JVM runs with a heap of " + HeapRemedy.size(jvm.heap()) + ", and not with the one that "
-                        + name + " asks for. Something in the container removes or overrides that variable.");
+                .map(name ->
+                        "Its JVM runs with a heap of " + HeapRemedy.size(jvm.heap()) + ", and not with the one that "
+                                + name + " asks for. Something in the container removes or overrides that variable.");
     }
 
     private boolean isIgnored(String name) {
@@ -88,7 +89,8 @@ final class HeapEditor {
             return new Fields(Json.object());
         }
         if (diagnosed.size() > 1) {
-            return new Unsafe("several places in the template have this heap, and it is not known which one its JVM reads");
+            return new Unsafe(
+                    "several places in the template have this heap, and it is not known which one its JVM reads");
         }
         return diagnosed.isEmpty() ? override(heap) : replace(diagnosed.getFirst(), heap);
     }
@@ -120,7 +122,8 @@ final class HeapEditor {
         boolean showsAnotherHeap =
                 template.maxima().stream().anyMatch(place -> !place.group().equals(JavaOptions.OVERRIDES));
         if (showsAnotherHeap || template.mayBeOfSeveralJvms()) {
-            return new Unsafe("the template does not show its JVM's heap, and " + variable + " could change other JVMs too");
+            return new Unsafe(
+                    "the template does not show its JVM's heap, and " + variable + " could change other JVMs too");
         }
         return new Fields(template.append(variable, lastOptions(heap)));
     }
@@ -128,8 +131,8 @@ final class HeapEditor {
     private Edit replace(Place maximum, long heap) {
         List<Place> dependents = template.dependentsOf(maximum);
         List<Change> changes = new ArrayList<>();
-        dependents.forEach(
-                place -> follow(place, heap).ifPresent(option -> changes.add(new Change(place, List.of(option)))));
+        dependents.forEach(place ->
+                follow(place, heap).ifPresent(option -> changes.add(new Change(place, List.of(option)))));
         boolean shrinks = heap < jvm.heap();
         boolean showsInitial = dependents.stream().anyMatch(place -> place.kind() == Kind.INITIAL);
         boolean startsSmaller = jvm.leastCommitted() > 0 && jvm.leastCommitted() <= heap;
@@ -145,7 +148,8 @@ final class HeapEditor {
             options.addAll(softMaximum(heap));
         }
         if (options.size() > 1 && !template.takesMoreOptions(maximum)) {
-            return new Unsafe("other options must change with -Xmx, and its place in the template has no room for them");
+            return new Unsafe(
+                    "other options must change with -Xmx, and its place in the template has no room for them");
         }
         changes.add(new Change(maximum, options));
         return new Fields(template.patch(changes));

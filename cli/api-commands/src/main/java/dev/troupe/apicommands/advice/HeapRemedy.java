@@ -77,11 +77,13 @@ record HeapRemedy(long heap, long limit, String reason) {
                 : " If it needs little, the present limit suffices with these as its last options: " + options;
         String evidence;
         if (suffices) {
-            evidence = "It is not known that it starts with a smaller one, so the limit is raised to fit the heap." + hint;
+            evidence =
+                    "It is not known that it starts with a smaller one, so the limit is raised to fit the heap." + hint;
         } else if (jvm.survived() > 0) {
             evidence = survivors + "the limit is raised to fit the heap.";
         } else {
-            evidence = "No reading shows how much of it the program needs, so the limit is raised to fit all of it." + hint;
+            evidence = "No reading shows how much of it the program needs, so the limit is raised to fit all of it."
+                    + hint;
         }
         return new HeapRemedy(jvm.heap(), limitFor(jvm, jvm.heap(), limit), trouble + evidence);
     }

@@ -53,14 +53,16 @@ final class MemoryAdvice {
                 .ifPresent(each -> comments.add("Pod " + each.pod() + " still runs. " + each.text()));
         editor.ignoredVariable().ifPresent(comments::add);
         if (find(DeathCause.ONE_HEAP_FULL).isPresent()) {
-            return withhold("It runs several JVMs, and one of them has logged an OutOfMemoryError. It is not known which,"
-                    + " so its memory stays as it is. Find that JVM in the log, and raise its -Xmx and the limit alike.");
+            return withhold(
+                    "It runs several JVMs, and one of them has logged an OutOfMemoryError. It is not known which,"
+                            + " so its memory stays as it is. Find that JVM in the log, and raise its -Xmx and the limit alike.");
         }
         Optional<Diagnosis> full = find(DeathCause.HEAP_FULL);
         if (full.isPresent() && jvm.hasFilledHalfThisHeap(week)) {
-            return withhold("The heap was doubled to " + HeapRemedy.size(jvm.heap()) + " and has filled again. That is a"
-                    + " probable leak, so it is not doubled again. A dump shows what fills it: troupe jvm heap "
-                    + full.get().pod() + " -n " + namespace + " -c " + Json.text(container, "name"));
+            return withhold(
+                    "The heap was doubled to " + HeapRemedy.size(jvm.heap()) + " and has filled again. That is a"
+                            + " probable leak, so it is not doubled again. A dump shows what fills it: troupe jvm heap "
+                            + full.get().pod() + " -n " + namespace + " -c " + Json.text(container, "name"));
         }
         if (remedy.isEmpty()) {
             Sizing advised = bounded.apply(byUsage);

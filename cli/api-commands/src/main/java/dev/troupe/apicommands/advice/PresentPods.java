@@ -70,7 +70,9 @@ public record PresentPods(
 
     /** The pods whose readings {@link #usage} needs for the containers of a pod's spec. */
     static Stream<StoredObject> examined(List<StoredObject> pods, JsonNode podSpec) {
-        return containers(podSpec).flatMap(template -> like(pods, template).limit(MAX_ASKED)).distinct();
+        return containers(podSpec)
+                .flatMap(template -> like(pods, template).limit(MAX_ASKED))
+                .distinct();
     }
 
     private static Stream<JsonNode> containers(JsonNode podSpec) {

@@ -58,7 +58,10 @@ public final class WhyText {
             chart.stream().skip(1).forEach(text::add);
         }
         for (WhyResponse.Diagnosis diagnosis : response.diagnoses()) {
-            text.paragraph(diagnosis.running() ? "Container " + diagnosis.container() + " is out of memory:" : "Why container " + diagnosis.container() + " died:");
+            text.paragraph(
+                    diagnosis.running()
+                            ? "Container " + diagnosis.container() + " is out of memory:"
+                            : "Why container " + diagnosis.container() + " died:");
             text.add("  " + diagnosis.text());
         }
         for (JsonNode tail : Objects.requireNonNullElse(response.logs(), List.<JsonNode>of())) {

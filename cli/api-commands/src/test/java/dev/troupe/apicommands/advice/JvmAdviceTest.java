@@ -53,8 +53,7 @@ final class JvmAdviceTest {
     @Test
     void leavesAFullHeapAloneThatHasKilledNothing() {
         ObservedJvm jvm = new ObservedJvm(true, 800 * MIB, 0, 790 * MIB, 0, new HeapFit(50 * MIB, 0));
-        assertThat(HeapRemedy.of(jvm, 1000 * MIB, Set.of(), editor(jvm)))
-                .isEmpty();
+        assertThat(HeapRemedy.of(jvm, 1000 * MIB, Set.of(), editor(jvm))).isEmpty();
     }
 
     @Test
@@ -67,8 +66,8 @@ final class JvmAdviceTest {
     @Test
     void aLimitRangeDoesNotShrinkAFullHeap() {
         ObservedJvm jvm = new ObservedJvm(true, 160 * MIB, 160 * MIB, 150 * MIB, 0, new HeapFit(40 * MIB, 0));
-        HeapRemedy remedy =
-                HeapRemedy.of(jvm, 256 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm)).orElseThrow();
+        HeapRemedy remedy = HeapRemedy.of(jvm, 256 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm))
+                .orElseThrow();
         assertThat(remedy.within(256 * MIB, 256 * MIB, jvm, editor(jvm)).heap()).isEqualTo(160 * MIB);
     }
 
@@ -77,7 +76,8 @@ final class JvmAdviceTest {
         ObservedJvm jvm = new ObservedJvm(true, 384 * MIB, 384 * MIB, 0, 0, new HeapFit(0, 0));
         HeapRemedy remedy = HeapRemedy.of(jvm, 1024 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm))
                 .orElseThrow();
-        assertThat(remedy.within(1124 * MIB, 1024 * MIB, jvm, editor(jvm)).heap()).isEqualTo(472 * MIB);
+        assertThat(remedy.within(1124 * MIB, 1024 * MIB, jvm, editor(jvm)).heap())
+                .isEqualTo(472 * MIB);
     }
 
     private static HeapEditor editor(ObservedJvm jvm) {
@@ -111,7 +111,8 @@ final class JvmAdviceTest {
     void changesNothingWhereItMayDoHarm(String container, String reason) {
         assertThat(doubled(container))
                 .isInstanceOfSatisfying(
-                        HeapEditor.Unsafe.class, unsafe -> assertThat(unsafe.reason()).contains(reason));
+                        HeapEditor.Unsafe.class,
+                        unsafe -> assertThat(unsafe.reason()).contains(reason));
     }
 
     private static HeapEditor.Edit doubled(String container) {

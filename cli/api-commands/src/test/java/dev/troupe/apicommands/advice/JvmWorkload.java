@@ -108,7 +108,8 @@ final class JvmWorkload {
     Advice advice() {
         ObjectNode web = json("{'apiVersion':'apps/v1','kind':'Deployment','metadata':{'name':'web'}}");
         web.withObject("/spec/template/spec").putArray("containers").add(container.deepCopy());
-        ObjectNode pod = json("{'apiVersion':'v1','kind':'Pod','metadata':{'creationTimestamp':'1970-01-01T00:00:01Z'}}");
+        ObjectNode pod =
+                json("{'apiVersion':'v1','kind':'Pod','metadata':{'creationTimestamp':'1970-01-01T00:00:01Z'}}");
         pod.withObject("/metadata").put("name", pod());
         pod.withObject("/spec").putArray("containers").add(container.deepCopy());
         ObjectNode own = Json.object();

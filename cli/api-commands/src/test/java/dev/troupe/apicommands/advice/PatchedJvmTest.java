@@ -39,7 +39,10 @@ final class PatchedJvmTest {
     @ValueSource(strings = {"heap-too-large", "outside-heap"})
     void paketoDoesNotGiveAHigherLimitToTheHeap(String cause) throws Exception {
         JvmWorkload web = new JvmWorkload(PAKETO, "'env':[]", 4096).start();
-        web.counts("oomKills", 1).reads("oomLimit", 4096).reads("heapSurvived", 3000).suffers(cause);
+        web.counts("oomKills", 1)
+                .reads("oomLimit", 4096)
+                .reads("heapSurvived", 3000)
+                .suffers(cause);
         web.patchAndStart();
         assertThat(web.limitMebibytes()).isGreaterThan(4096);
         assertThat(web.mebibytes(HEAP)).isEqualTo(4096 - PAKETO_REST_MIB);
@@ -119,7 +122,11 @@ final class PatchedJvmTest {
     @Test
     void aLivingJvmThatIsIllIsNamedAndItsHeapIsDoubledOnlyOnce() throws Exception {
         JvmWorkload web = new JvmWorkload(image("", ""), env("JAVA_OPTS", "-Xmx64m"), 256);
-        web.start().reads("heapSurvived", 60).suffers("heap-full").put("running", true).put("text", "77 errors.");
+        web.start()
+                .reads("heapSurvived", 60)
+                .suffers("heap-full")
+                .put("running", true)
+                .put("text", "77 errors.");
         assertThat(web.text()).contains("Pod web-1 still runs. 77 errors.");
         web.patchAndStart();
         web.suffers("heap-full");

@@ -48,5 +48,8 @@ public record WhyResponse(
      * @param running whether it is about the present run, which is ill but has not died
      */
     public record Diagnosis(
-            String container, String cause, String text, @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean running) {}
+            String container,
+            String cause,
+            String text,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean running) {}
 }
