@@ -52,6 +52,7 @@ final class ContainerJvm {
             if (jvm.isEmpty()) {
                 return Optional.empty();
             }
+            point.add(Measure.HEAP_FLOOR_BYTES, jvm.get().heapFloorBytes());
             if (!others.isEmpty()) {
                 boolean isMain = ProcessStatus.of(jvm.get().directory()).innerPid() == 1;
                 point.add(Measure.OTHER_JVMS, others.size()).add(Measure.JVM_IS_MAIN_PROCESS, isMain ? 1 : 0);

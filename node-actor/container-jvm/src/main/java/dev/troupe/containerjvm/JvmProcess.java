@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param directory that of the process in {@code /proc}
  * @param heapOptionBytes that of {@code -Xmx}; 0 without it
+ * @param heapFloorBytes as {@link JavaOptions#floorBytes}
  */
-record JvmProcess(Path directory, Optional<CounterSource> counters, long heapOptionBytes) {
+record JvmProcess(Path directory, Optional<CounterSource> counters, long heapOptionBytes, long heapFloorBytes) {
     private static final Logger LOG = LoggerFactory.getLogger(JvmProcess.class);
     private static final String LIBRARY = "/libjvm.so";
     private static final int MAX_PROCESSES = 16;
@@ -69,10 +70,9 @@ record JvmProcess(Path directory, Optional<CounterSource> counters, long heapOpt
         if (!maps.contains(LIBRARY) || isOpenJ9) {
             return Optional.empty();
         }
+        JavaOptions options = options(directory);
         return Optional.of(new JvmProcess(
-                directory,
-                CounterSource.find(directory, maps),
-                options(directory).heapBytes()));
+                directory, CounterSource.find(directory, maps), options.heapBytes(), options.floorBytes()));
     }
 
     private static JavaOptions options(Path directory) throws IOException {

@@ -98,7 +98,8 @@ final class HeapEditor {
     /** The options that give the JVM this heap if they come after all others. */
     List<String> lastOptions(long heap) {
         List<String> options = new ArrayList<>();
-        if (heap < jvm.heap() || jvm.heap() == 0 || mayStartWithAll()) {
+        boolean mustOverride = heap < jvm.heap() && !hiddenSizesFit(heap, List.of());
+        if (mustOverride || jvm.heap() == 0 || mayStartWithAll()) {
             options.add(Kind.INITIAL.option(heap));
         }
         options.add(Kind.MAXIMUM.option(heap));
@@ -106,7 +107,7 @@ final class HeapEditor {
                 .filter(place -> place.kind() == Kind.YOUNG)
                 .flatMap(place -> follow(place, heap).stream())
                 .forEach(options::add);
-        if (heap < jvm.heap()) {
+        if (mustOverride) {
             options.addAll(softMaximum(heap));
         }
         return options;
@@ -134,17 +135,19 @@ final class HeapEditor {
         dependents.forEach(place ->
                 follow(place, heap).ifPresent(option -> changes.add(new Change(place, List.of(option)))));
         boolean shrinks = heap < jvm.heap();
+        boolean mustOverride = shrinks && !hiddenSizesFit(heap, dependents);
+        if (mustOverride
+                && !maximum.field().equals("command")
+                && !maximum.group().equals(variable)) {
+            return new Unsafe("its JVM may have a larger -Xms or -XX:SoftMaxHeapSize that the template does not show");
+        }
         boolean showsInitial = dependents.stream().anyMatch(place -> place.kind() == Kind.INITIAL);
-        boolean startsSmaller = jvm.leastCommitted() > 0 && jvm.leastCommitted() <= heap;
         List<String> options = new ArrayList<>();
-        if (!showsInitial && (shrinks ? !startsSmaller : mayStartWithAll())) {
-            if (shrinks && maximum.isInVariable() && !maximum.group().equals(variable)) {
-                return new Unsafe("the image may have a larger -Xms, which would override " + maximum.group());
-            }
+        if (!showsInitial && (shrinks ? mustOverride : mayStartWithAll())) {
             options.add(Kind.INITIAL.option(heap));
         }
         options.add(Kind.MAXIMUM.option(heap));
-        if (shrinks && dependents.stream().noneMatch(place -> place.kind() == Kind.SOFT_MAXIMUM)) {
+        if (mustOverride && dependents.stream().noneMatch(place -> place.kind() == Kind.SOFT_MAXIMUM)) {
             options.addAll(softMaximum(heap));
         }
         if (options.size() > 1 && !template.takesMoreOptions(maximum)) {
@@ -155,7 +158,16 @@ final class HeapEditor {
         return new Fields(template.patch(changes));
     }
 
-    /** A larger one may come from the image or a ConfigMap, and no reading shows it. */
+    /** Whether this heap is known to allow all of the JVM's options but these, such as those of the image or a ConfigMap. */
+    private boolean hiddenSizesFit(long heap, List<Place> shown) {
+        long hidden = jvm.floor()
+                - shown.stream()
+                        .filter(place -> place.kind().isFloor())
+                        .mapToLong(Place::bytes)
+                        .sum();
+        return jvm.floor() > 0 && hidden >= 0 && hidden <= heap;
+    }
+
     private static List<String> softMaximum(long heap) {
         return List.of(IGNORE_UNKNOWN, Kind.SOFT_MAXIMUM.option(heap));
     }

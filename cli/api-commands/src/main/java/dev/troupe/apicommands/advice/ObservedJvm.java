@@ -21,8 +21,10 @@ import java.util.stream.DoubleStream;
  * @param option the value of {@code -Xmx}
  * @param survived the largest amount that has survived garbage collections, which is at least what the program has used
  * @param leastCommitted the smallest size of its heap, which is at least {@code -Xms}
+ * @param floor the sum of its options that must not exceed the heap; 1 without any
  */
-record ObservedJvm(boolean isRead, long heap, long option, long survived, long leastCommitted, HeapFit fit) {
+record ObservedJvm(
+        boolean isRead, long heap, long option, long survived, long leastCommitted, long floor, HeapFit fit) {
     static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace,restarts";
 
     /** With fewer readings, a JVM that has not come near its limit may only have been starting. */
@@ -44,7 +46,7 @@ record ObservedJvm(boolean isRead, long heap, long option, long survived, long l
                 metric -> (long) values.apply(metric).max().orElse(0);
         if (peak.applyAsLong("heapMax") == 0) {
             long inSpec = JavaOptions.inSpec(container).heapBytes();
-            return new ObservedJvm(false, inSpec, inSpec, 0, 0, new HeapFit(0, 0));
+            return new ObservedJvm(false, inSpec, inSpec, 0, 0, 0, new HeapFit(0, 0));
         }
         long memory = peak.applyAsLong("memory");
         long committed = peak.applyAsLong("heapCommitted");
@@ -55,6 +57,7 @@ record ObservedJvm(boolean isRead, long heap, long option, long survived, long l
                 peak.applyAsLong("heapOption"),
                 isTelling ? peak.applyAsLong("heapSurvived") : 0,
                 (long) values.apply("heapCommitted").min().orElse(0),
+                peak.applyAsLong("heapFloor"),
                 new HeapFit(peak.applyAsLong("metaspace"), committed == 0 ? 0 : Math.max(0, memory - committed)));
     }
 

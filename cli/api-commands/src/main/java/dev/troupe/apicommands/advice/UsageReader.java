@@ -40,7 +40,7 @@ public record UsageReader(Route route) {
         List<StoredObject> byAge = pods.stream()
                 .sorted(Comparator.comparing(pod -> pod.metadata().creationTimestamp()))
                 .toList();
-        return read(byAge, pod -> pod.metadata().creationTimestamp().toString(), OF_CONTAINERS);
+        return read(byAge, pod -> pod.metadata().creationTimestamp().toString(), OF_CONTAINERS + ",heapFloor");
     }
 
     /** The server may answer only for the first objects of a request. */

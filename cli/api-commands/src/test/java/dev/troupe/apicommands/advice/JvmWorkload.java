@@ -10,6 +10,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.quantity.Quantity;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.usage.JavaOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -62,7 +63,7 @@ final class JvmWorkload {
         if (command.isEmpty()) {
             command.addAll(List.of("sh", "-c", image, "start"));
         }
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:+PrintFlagsFinal", "-version"));
+        command.addAll(List.of("-XX:+UseSerialGC", "-XX:+PrintFlagsFinal", "-Xlog:arguments", "-version"));
         if (container.has("command")) {
             command.addAll(0, List.of("sh", "-c", image + "\nexec \"$@\"", "start"));
         }
@@ -81,8 +82,15 @@ final class JvmWorkload {
         return reads("heapMax", mebibytes("MaxHeapSize"))
                 .reads("heapOption", mebibytes("MaxHeapSize"))
                 .reads("heapCommitted", mebibytes("InitialHeapSize"))
+                .counts("heapFloor", options().floorBytes())
                 .reads("memory", 20)
                 .counts("seconds", 60);
+    }
+
+    private JavaOptions options() {
+        Matcher line = Pattern.compile("jvm_args: (.*)").matcher(flags);
+        assertThat(line.find()).isTrue();
+        return new JavaOptions(List.of(line.group(1).split(" ", -1)));
     }
 
     JvmWorkload reads(String metric, long mebibytes) {

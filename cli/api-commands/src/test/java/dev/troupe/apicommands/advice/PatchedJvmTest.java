@@ -77,7 +77,7 @@ final class PatchedJvmTest {
         -XX:InitialHeapSize=300m -Xmx512m          | -ea
         -XX:MinHeapSize=300m -Xms300m -Xmx512m     | -ea
         -Xms8m -Xmx512m -XX:SoftMaxHeapSize=400m   | -ea
-        -Xms8m -Xmx512m                            | -XX:SoftMaxHeapSize=400m
+        -Xmx512m                                   | -Xms16m -XX:SoftMaxHeapSize=40m
         -ea                                        | -XX:MinHeapSize=300m -Xms300m -Xmx512m -XX:SoftMaxHeapSize=400m
         """)
     void aLoweredHeapTakesAllOtherSizesWithIt(String inTemplate, String inImage) throws Exception {
@@ -85,6 +85,18 @@ final class PatchedJvmTest {
         web.start().reads("heapSurvived", 20).suffers("heap-too-large");
         web.patchAndStart();
         assertThat(web.mebibytes(HEAP)).isEqualTo(80);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -Xms8m -Xmx512m   | -XX:SoftMaxHeapSize=400m
+        -Xms512m -Xmx512m | -Xms512m
+        """)
+    void aHeapIsNotLoweredBelowTheLaterOptionsOfTheImage(String inTemplate, String inImage) throws Exception {
+        JvmWorkload web = new JvmWorkload(image("", inImage), env("JAVA_OPTS", inTemplate), 160);
+        web.start().reads("heapSurvived", 20).suffers("heap-too-large");
+        web.patchAndStart();
+        assertThat(web.mebibytes(HEAP)).isEqualTo(512);
     }
 
     @Test

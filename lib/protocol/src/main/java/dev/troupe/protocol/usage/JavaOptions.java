@@ -49,6 +49,11 @@ public record JavaOptions(List<String> options) {
             this.names = List.of(names);
         }
 
+        /** Whether HotSpot refuses to start if such a size is above the heap. */
+        public boolean isFloor() {
+            return this == INITIAL || this == MINIMUM || this == SOFT_MAXIMUM;
+        }
+
         /** Such an option in its usual form. */
         public String option(long bytes) {
             return names.getFirst() + mebibytes(bytes);
@@ -114,6 +119,21 @@ public record JavaOptions(List<String> options) {
                 .orElse(0L);
     }
 
+    /** As {@link Measure#HEAP_FLOOR_BYTES}. */
+    public long floorBytes() {
+        long sum = sizesIn(String.join(" ", options)).stream()
+                .filter(size -> size.kind().isFloor())
+                .mapToLong(Size::bytes)
+                .sum();
+        return namesFile() ? 0 : Math.max(1, sum);
+    }
+
+    private boolean namesFile() {
+        return options.stream()
+                .anyMatch(option ->
+                        Stream.of("@", "-XX:VMOptionsFile=", "-XX:Flags=").anyMatch(option::startsWith));
+    }
+
     /** Whether the JVM chooses its heap without regard to its container's limit. */
     public boolean ignoresLimit() {
         return heapBytes() == 0
@@ -124,9 +144,7 @@ public record JavaOptions(List<String> options) {
 
     /** Whether an option forbids tools to attach, or a file of options could do so. */
     public boolean mayForbidAttach() {
-        return options.stream()
-                .anyMatch(option -> option.equals("-XX:+DisableAttachMechanism")
-                        || Stream.of("@", "-XX:VMOptionsFile=", "-XX:Flags=").anyMatch(option::startsWith));
+        return options.contains("-XX:+DisableAttachMechanism") || namesFile();
     }
 
     /** The options in a text that size a heap or a part of it. */

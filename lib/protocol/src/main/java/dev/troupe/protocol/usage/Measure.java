@@ -42,7 +42,12 @@ public enum Measure {
     /** The JVMs in a container beside the one that is measured. */
     OTHER_JVMS(false),
     /** 1 if the measured JVM is its container's main process, whose end is that of the container. */
-    JVM_IS_MAIN_PROCESS(false);
+    JVM_IS_MAIN_PROCESS(false),
+    /**
+     * The sum of a JVM's options for an initial, minimum or soft maximum heap, also of overridden ones. It is 1 without any, and 0 if a
+     * file may have more. It shows whether the JVM has such options that its pod's spec lacks.
+     */
+    HEAP_FLOOR_BYTES(false);
 
     private final boolean summed;
 
