@@ -65,7 +65,18 @@ final class PlanRequestParser {
         if (objects.isEmpty() && parsed.drain().isEmpty() && parsed.lose().isEmpty()) {
             throw ApiException.badRequest("the request must have objects, drain or lose");
         }
+        if (parsed.holdOtherRollouts() && !staysInItsNamespace(parsed)) {
+            throw ApiException.badRequest("holdOtherRollouts: the request must have only objects of its own namespace");
+        }
         return parsed;
+    }
+
+    private static boolean staysInItsNamespace(PlanRequest request) {
+        return request.drain().isEmpty()
+                && request.lose().isEmpty()
+                && request.objects().stream()
+                        .map(object -> Json.text(object.path("metadata"), "namespace"))
+                        .allMatch(namespace -> namespace.isEmpty() || namespace.equals(request.namespace()));
     }
 
     private static boolean flag(JsonNode request, String field) {

@@ -1,6 +1,7 @@
 package dev.troupe.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -63,6 +64,14 @@ class PlanFormatTest {
                 {"fieldManager":"","objects":[],"drain":["a"],"lose":[],"namespace":"shop"}""");
         assertThat(PlanRequestParser.parse(Json.mapper().writeValueAsBytes(request)))
                 .isEqualTo(request);
+    }
+
+    @Test
+    void aRequestThatReachesOtherNamespacesCannotHoldTheirRollouts() throws IOException {
+        byte[] drain =
+                Json.mapper().writeValueAsBytes(new PlanRequest("", List.of(), List.of("a"), List.of(), "shop", true));
+        assertThatThrownBy(() -> PlanRequestParser.parse(drain))
+                .hasMessageContaining("only objects of its own namespace");
     }
 
     @Test

@@ -32,13 +32,14 @@ public final class MemoryErrors {
     private MemoryErrors() {}
 
     static Optional<DeathDiagnosis> ofEnded(EndedRun run) {
-        String evidence = "it has logged an OutOfMemoryError";
         return lastReason(run.lines()).map(reason -> {
             if (!OF_HEAP.matcher(reason).find()) {
                 return outsideHeap(reason);
             }
-            boolean isBlamed = isOnlyCandidate(run.readings()) || hasEndedContainer(run);
-            return isBlamed ? fullHeap(run, evidence) : oneOfSeveral();
+            if (isOnlyCandidate(run.readings())) {
+                return fullHeap(run, "it has logged an OutOfMemoryError");
+            }
+            return hasEndedContainer(run) ? probablyMainJvm(run) : oneOfSeveral();
         });
     }
 
@@ -63,6 +64,11 @@ public final class MemoryErrors {
             return oneOfSeveral();
         }
         long heap = lastOfJvm(readings).get(Measure.HEAP_MAX_BYTES);
+        if (readings.stream().noneMatch(MemoryErrors::mayBeFull)) {
+            return new DeathDiagnosis(
+                    DeathCause.ERROR_LOGGED,
+                    "No reading shows a full heap. So the cause may be one large allocation or a short peak, or the error may be another program's.");
+        }
         return new DeathDiagnosis(
                 DeathCause.HEAP_FULL,
                 "Its JVM's heap of " + MemoryKill.size(heap) + " was full. " + trend(readings, heap));
@@ -113,6 +119,15 @@ public final class MemoryErrors {
                         .allMatch(point -> point.get(Measure.OTHER_JVMS) <= last.get(Measure.OTHER_JVMS));
     }
 
+    private static boolean mayBeFull(UsagePoint reading) {
+        long heap = reading.get(Measure.HEAP_MAX_BYTES);
+        long survived = reading.get(Measure.HEAP_SURVIVED_BYTES);
+        if (survived > 0) {
+            return survived >= heap * FULL_OF_SURVIVORS;
+        }
+        return heap > 0 && reading.get(Measure.HEAP_USED_BYTES) >= heap * NEARLY_ALL_USED;
+    }
+
     static boolean isFull(UsagePoint reading) {
         long heap = reading.get(Measure.HEAP_MAX_BYTES);
         return reading.get(Measure.HEAP_SURVIVED_BYTES) >= heap * FULL_OF_SURVIVORS
@@ -135,6 +150,14 @@ public final class MemoryErrors {
                 "Its JVM's heap" + (heap == 0 ? "" : " of " + MemoryKill.size(heap))
                         + " was full of objects that were still in use: " + evidence
                         + ". It needs a larger heap, or the program leaks memory, which troupe jvm heap can show.");
+    }
+
+    private static DeathDiagnosis probablyMainJvm(EndedRun run) {
+        return new DeathDiagnosis(
+                DeathCause.HEAP_FULL,
+                "One of its JVMs has logged an OutOfMemoryError. That was probably its main process, with a heap of "
+                        + MemoryKill.size(run.lastOfJvm().get(Measure.HEAP_MAX_BYTES))
+                        + ", because it has ended then. The error's stack trace in the log can confirm that.");
     }
 
     private static DeathDiagnosis oneOfSeveral() {

@@ -29,6 +29,7 @@ enum Metric {
     HEAP_SURVIVED("heapSurvived", point -> present(point, Measure.HEAP_SURVIVED_BYTES)),
     HEAP_OPTION("heapOption", point -> present(point, Measure.HEAP_OPTION_BYTES)),
     HEAP_FLOOR("heapFloor", point -> present(point, Measure.HEAP_FLOOR_BYTES)),
+    OTHER_JVMS("otherJvms", point -> present(point, Measure.OTHER_JVMS)),
     METASPACE("metaspace", point -> present(point, Measure.METASPACE_BYTES)),
     THREADS("threads", point -> present(point, Measure.JVM_THREADS)),
     GC("gc", Metric::pauses),
@@ -76,8 +77,16 @@ enum Metric {
             case REQUESTS, ERRORS, RESTARTS, SECONDS, OOM_KILLS -> one + other;
             case CPU, MEMORY, THROTTLED, VOLUME, THROTTLED_LIMIT, OOM_LIMIT -> Math.max(one, other);
             case FLUSHES, FLUSHING, FLUSHES_MEASURED -> Math.max(one, other);
-            case HEAP, HEAP_COMMITTED, HEAP_MAX, HEAP_SURVIVED, HEAP_OPTION, HEAP_FLOOR, METASPACE, THREADS, GC ->
-                Math.max(one, other);
+            case HEAP,
+                    HEAP_COMMITTED,
+                    HEAP_MAX,
+                    HEAP_SURVIVED,
+                    HEAP_OPTION,
+                    HEAP_FLOOR,
+                    OTHER_JVMS,
+                    METASPACE,
+                    THREADS,
+                    GC -> Math.max(one, other);
         };
     }
 

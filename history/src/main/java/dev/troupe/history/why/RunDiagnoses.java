@@ -23,6 +23,9 @@ record RunDiagnoses(Explanation explanation, RunReadings readings, LastLines las
     /** A JVM that has lived longer after an error has died of something else. */
     private static final Duration ERROR_TO_DEATH = Duration.ofMinutes(1);
 
+    /** A JVM that an error has left hanging lives until its probe has failed several times, and its grace period has passed. */
+    private static final Duration ERROR_TO_KILL = Duration.ofMinutes(10);
+
     /** @param logs the last lines of the runs */
     List<WhyResponse.Diagnosis> from(List<JsonNode> logs) {
         List<WhyResponse.Diagnosis> diagnoses = new ArrayList<>();
@@ -67,7 +70,8 @@ record RunDiagnoses(Explanation explanation, RunReadings readings, LastLines las
         if (!tail.path("lines").isEmpty()
                 && end != EndedRun.End.OUT_OF_MEMORY
                 && run.finishedAt() instanceof Instant ended) {
-            lines.addAll(lastLines.memoryErrors(pod, run.container(), run.attempt(), ended.minus(ERROR_TO_DEATH)));
+            Duration period = end == EndedRun.End.FAILED_PROBE ? ERROR_TO_KILL : ERROR_TO_DEATH;
+            lines.addAll(lastLines.memoryErrors(pod, run.container(), run.attempt(), ended.minus(period)));
         }
         tail.path("lines").forEach(line -> lines.add(line.asText()));
         return lines;

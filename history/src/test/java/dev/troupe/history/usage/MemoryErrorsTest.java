@@ -57,7 +57,12 @@ class MemoryErrorsTest {
         assertThat(running(77, 20, 45, 60, 70, 95, 90).text())
                 .contains("OutOfMemoryError 77 times", "heap of 100Mi was full", "has grown from 20Mi to 90Mi");
         assertThat(running(1, 20, 90, 22, 80, 21, 95).text()).contains("once", "has not grown", "from 20Mi to 21Mi");
-        assertThat(running(1000, 0, 0, 0).text()).contains("at least 1000 times", "do not show whether");
+        assertThat(running(1000, 95).text()).contains("at least 1000 times", "do not show whether");
+    }
+
+    @Test
+    void aLineInTheLogAloneDoesNotMakeARunningHeapFull() {
+        assertThat(running(3, 5, 6, 5).cause()).isEqualTo(DeathCause.ERROR_LOGGED);
     }
 
     @Test

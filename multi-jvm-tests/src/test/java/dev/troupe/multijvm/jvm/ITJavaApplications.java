@@ -73,7 +73,7 @@ class ITJavaApplications {
         deploy("needs-heap", "grows, '200'", "-Xmx320m -Xmn8m", "memory: 160Mi", "");
         deploy("full-heap", "grows, '80'", "-Xmx64m -XX:+ExitOnOutOfMemoryError", "memory: 160Mi", "");
         deploy("outside", "direct, '140'", "-Xmx32m -XX:MaxDirectMemorySize=1g", "memory: 144Mi", "");
-        deploy("survives", "survives, '36'", "-Xmx64m", "memory: 256Mi", "");
+        deploy("survives", "survives, '42'", "-Xmx64m", "memory: 256Mi", "");
         deploy("deadlock", "deadlock", "", "memory: 160Mi", PROBE);
         deploy("spins", "spins", "-Xrs", "cpu: 200m", PROBE);
         deploy("pauses", "pauses", "-Xmx128m -XX:+DisableAttachMechanism", "cpu: 200m", PROBE);
@@ -172,7 +172,8 @@ class ITJavaApplications {
     @Test
     void whyAndAdviseNoticeAJvmThatSurvivesItsErrors() {
         assertThat(awaitDeath("survives", "heap-full"))
-                .containsSubsequence("Container app is out of memory:", "still runs", "OutOfMemoryError 3 times");
+                .containsSubsequence(
+                        "Container app has logged errors of memory:", "still runs", "OutOfMemoryError 3 times");
         assertThat(restarts("survives")).isZero();
         assertThat(troupe.run("advise", "deploy/survives"))
                 .contains("OutOfMemoryError 3 times")

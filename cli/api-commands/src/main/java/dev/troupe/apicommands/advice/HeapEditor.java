@@ -40,6 +40,7 @@ final class HeapEditor {
     private final ObservedJvm jvm;
     private final HeapOptions template;
     private final String variable;
+    private final boolean hasEnvFrom;
 
     /** The places that have the JVM's own {@code -Xmx}. */
     private final List<Place> diagnosed;
@@ -47,6 +48,7 @@ final class HeapEditor {
     HeapEditor(JsonNode container, ObservedJvm jvm) {
         this.jvm = jvm;
         this.template = new HeapOptions(container);
+        this.hasEnvFrom = !container.path("envFrom").isEmpty();
         boolean isElasticsearch = template.variable(OF_ELASTICSEARCH).isPresent()
                 || Json.text(container, "image").matches("(.*/)?elasticsearch([:@].*)?");
         this.variable = isElasticsearch ? OF_ELASTICSEARCH : JavaOptions.OVERRIDES;
@@ -70,6 +72,11 @@ final class HeapEditor {
                 .filter(place -> place.group().equals(name))
                 .toList();
         return jvm.isRead() && !asked.isEmpty() && asked.getLast().bytes() != jvm.option();
+    }
+
+    /** Whether the template has an {@code -Xmx}, which a higher limit would not change. */
+    boolean showsAnyHeap() {
+        return !template.maxima().isEmpty();
     }
 
     /** By how much the limit must rise for a heap that grows by so much. Paketo's head room is a share of the limit. */
@@ -119,6 +126,12 @@ final class HeapEditor {
         }
         if (template.variable(variable).filter(each -> each.has("valueFrom")).isPresent()) {
             return new Unsafe("the value of " + variable + " is not in the template");
+        }
+        if (hasEnvFrom && template.variable(variable).isEmpty()) {
+            return new Unsafe("envFrom may set " + variable + ", whose other options a patch would drop");
+        }
+        if (jvm.hasOthers() && variable.equals(JavaOptions.OVERRIDES)) {
+            return new Unsafe("it runs several JVMs, and " + variable + " would change all of them");
         }
         boolean showsAnotherHeap =
                 template.maxima().stream().anyMatch(place -> !place.group().equals(JavaOptions.OVERRIDES));

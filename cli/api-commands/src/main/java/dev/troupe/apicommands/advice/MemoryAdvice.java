@@ -50,7 +50,7 @@ final class MemoryAdvice {
         diagnoses.stream()
                 .filter(Diagnosis::isRunning)
                 .findFirst()
-                .ifPresent(each -> comments.add("Pod " + each.pod() + " still runs. " + each.text()));
+                .ifPresent(each -> comments.add("Pod " + each.pod() + ": " + each.text()));
         editor.ignoredVariable().ifPresent(comments::add);
         if (find(DeathCause.ONE_HEAP_FULL).isPresent()) {
             return withhold(
@@ -63,6 +63,10 @@ final class MemoryAdvice {
                     "The heap was doubled to " + HeapRemedy.size(jvm.heap()) + " and has filled again. That is a"
                             + " probable leak, so it is not doubled again. A dump shows what fills it: troupe jvm heap "
                             + full.get().pod() + " -n " + namespace + " -c " + Json.text(container, "name"));
+        }
+        if (full.isPresent() && jvm.heap() == 0 && editor.showsAnyHeap()) {
+            return withhold(
+                    "A heap was full, but no reading shows which -Xmx of the template its JVM has. Raise that one and the limit alike.");
         }
         if (remedy.isEmpty()) {
             Sizing advised = bounded.apply(byUsage);

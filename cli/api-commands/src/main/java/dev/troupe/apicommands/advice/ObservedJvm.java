@@ -22,10 +22,18 @@ import java.util.stream.DoubleStream;
  * @param survived the largest amount that has survived garbage collections, which is at least what the program has used
  * @param leastCommitted the smallest size of its heap, which is at least {@code -Xms}
  * @param floor the sum of its options that must not exceed the heap; 1 without any
+ * @param hasOthers whether the container runs further JVMs
  */
 record ObservedJvm(
-        boolean isRead, long heap, long option, long survived, long leastCommitted, long floor, HeapFit fit) {
-    static final String METRICS = "heapMax,heapOption,heapSurvived,heapCommitted,metaspace,restarts";
+        boolean isRead,
+        long heap,
+        long option,
+        long survived,
+        long leastCommitted,
+        long floor,
+        boolean hasOthers,
+        HeapFit fit) {
+    static final String METRICS = "heap,heapMax,heapOption,heapSurvived,heapCommitted,metaspace,restarts";
 
     /** With fewer readings, a JVM that has not come near its limit may only have been starting. */
     private static final int ENOUGH_SECONDS = 20;
@@ -45,8 +53,8 @@ record ObservedJvm(
         ToLongFunction<String> peak =
                 metric -> (long) values.apply(metric).max().orElse(0);
         if (peak.applyAsLong("heapMax") == 0) {
-            long inSpec = JavaOptions.inSpec(container).heapBytes();
-            return new ObservedJvm(false, inSpec, inSpec, 0, 0, 0, new HeapFit(0, 0));
+            long inSpec = heapInSpec(container);
+            return new ObservedJvm(false, inSpec, inSpec, 0, 0, 0, false, new HeapFit(0, 0));
         }
         long memory = peak.applyAsLong("memory");
         long committed = peak.applyAsLong("heapCommitted");
@@ -58,18 +66,28 @@ record ObservedJvm(
                 isTelling ? peak.applyAsLong("heapSurvived") : 0,
                 (long) values.apply("heapCommitted").min().orElse(0),
                 peak.applyAsLong("heapFloor"),
+                peak.applyAsLong("otherJvms") > 0,
                 new HeapFit(peak.applyAsLong("metaspace"), committed == 0 ? 0 : Math.max(0, memory - committed)));
+    }
+
+    /** An image may read any variable, such as {@code JAVA_OPTS}, so the template's only {@code -Xmx} counts too. */
+    private static long heapInSpec(JsonNode container) {
+        long certain = JavaOptions.inSpec(container).heapBytes();
+        List<HeapOptions.Place> maxima = new HeapOptions(container).maxima();
+        return certain == 0 && maxima.size() == 1 ? maxima.getFirst().bytes() : certain;
     }
 
     /** Whether a pod of the week had about half of this heap, and restarted or nearly filled it. */
     boolean hasFilledHalfThisHeap(List<UsageLine> week) {
         Map<String, Map<Long, Double>> heaps = heapsByPod(week);
+        boolean knowsSurvivors = week.stream().anyMatch(line -> line.metric().equals("heapSurvived"));
+        String fill = knowsSurvivors ? "heapSurvived" : "heap";
         for (UsageLine line : week) {
             for (Map.Entry<Long, Double> point : line.points().entrySet()) {
                 double earlier = heaps.getOrDefault(line.pod(), Map.of()).getOrDefault(point.getKey(), 0.0);
                 boolean wasIll = line.metric().equals("restarts")
                         ? point.getValue() > 0
-                        : line.metric().equals("heapSurvived") && point.getValue() >= earlier * NEARLY_FULL;
+                        : line.metric().equals(fill) && point.getValue() >= earlier * NEARLY_FULL;
                 if (wasIll && Math.abs(earlier - heap / 2.0) < heap * ABOUT) {
                     return true;
                 }

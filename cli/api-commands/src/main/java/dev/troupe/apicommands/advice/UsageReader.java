@@ -40,7 +40,8 @@ public record UsageReader(Route route) {
         List<StoredObject> byAge = pods.stream()
                 .sorted(Comparator.comparing(pod -> pod.metadata().creationTimestamp()))
                 .toList();
-        return read(byAge, pod -> pod.metadata().creationTimestamp().toString(), OF_CONTAINERS + ",heapFloor");
+        return read(
+                byAge, pod -> pod.metadata().creationTimestamp().toString(), OF_CONTAINERS + ",heapFloor,otherJvms");
     }
 
     /** The server may answer only for the first objects of a request. */

@@ -60,7 +60,7 @@ public final class WhyText {
         for (WhyResponse.Diagnosis diagnosis : response.diagnoses()) {
             text.paragraph(
                     diagnosis.running()
-                            ? "Container " + diagnosis.container() + " is out of memory:"
+                            ? "Container " + diagnosis.container() + " has logged errors of memory:"
                             : "Why container " + diagnosis.container() + " died:");
             text.add("  " + diagnosis.text());
         }

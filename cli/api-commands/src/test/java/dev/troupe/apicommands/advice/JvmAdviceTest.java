@@ -44,7 +44,7 @@ final class JvmAdviceTest {
             long newLimit,
             String reason) {
         ObservedJvm jvm =
-                new ObservedJvm(survived > 0, heap * MIB, option * MIB, survived * MIB, 0, 1, new HeapFit(0, 0));
+                new ObservedJvm(survived > 0, heap * MIB, option * MIB, survived * MIB, 0, 1, false, new HeapFit(0, 0));
         HeapRemedy remedy = HeapRemedy.of(jvm, limit * MIB, cause == null ? Set.of() : Set.of(cause), editor(jvm))
                 .orElseThrow();
         assertThat(List.of(remedy.heap() / MIB, remedy.limit() / MIB)).containsExactly(newHeap, newLimit);
@@ -53,7 +53,7 @@ final class JvmAdviceTest {
 
     @Test
     void leavesAFullHeapAloneThatHasKilledNothing() {
-        ObservedJvm jvm = new ObservedJvm(true, 800 * MIB, 0, 790 * MIB, 0, 1, new HeapFit(50 * MIB, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 800 * MIB, 0, 790 * MIB, 0, 1, false, new HeapFit(50 * MIB, 0));
         assertThat(HeapRemedy.of(jvm, 1000 * MIB, Set.of(), editor(jvm))).isEmpty();
     }
 
@@ -66,7 +66,7 @@ final class JvmAdviceTest {
 
     @Test
     void aLimitRangeDoesNotShrinkAFullHeap() {
-        ObservedJvm jvm = new ObservedJvm(true, 160 * MIB, 160 * MIB, 150 * MIB, 0, 1, new HeapFit(40 * MIB, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 160 * MIB, 160 * MIB, 150 * MIB, 0, 1, false, new HeapFit(40 * MIB, 0));
         HeapRemedy remedy = HeapRemedy.of(jvm, 256 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm))
                 .orElseThrow();
         assertThat(remedy.within(256 * MIB, 256 * MIB, jvm, editor(jvm)).heap()).isEqualTo(160 * MIB);
@@ -74,7 +74,7 @@ final class JvmAdviceTest {
 
     @Test
     void aLimitRangeKeepsTheDistanceBetweenHeapAndLimit() {
-        ObservedJvm jvm = new ObservedJvm(true, 384 * MIB, 384 * MIB, 0, 0, 1, new HeapFit(0, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 384 * MIB, 384 * MIB, 0, 0, 1, false, new HeapFit(0, 0));
         HeapRemedy remedy = HeapRemedy.of(jvm, 1024 * MIB, Set.of(DeathCause.HEAP_FULL), editor(jvm))
                 .orElseThrow();
         assertThat(remedy.within(1124 * MIB, 1024 * MIB, jvm, editor(jvm)).heap())
@@ -117,7 +117,7 @@ final class JvmAdviceTest {
     }
 
     private static HeapEditor.Edit doubled(String container) {
-        ObservedJvm jvm = new ObservedJvm(true, 64 * MIB, 64 * MIB, 0, 64 * MIB, 1, new HeapFit(0, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 64 * MIB, 64 * MIB, 0, 64 * MIB, 1, false, new HeapFit(0, 0));
         return new HeapEditor(json(container), jvm).set(128 * MIB);
     }
 

@@ -120,6 +120,11 @@ final class JvmWorkload {
                 json("{'apiVersion':'v1','kind':'Pod','metadata':{'creationTimestamp':'1970-01-01T00:00:01Z'}}");
         pod.withObject("/metadata").put("name", pod());
         pod.withObject("/spec").putArray("containers").add(container.deepCopy());
+        pod.withObject("/status")
+                .putArray("containerStatuses")
+                .addObject()
+                .put("name", "app")
+                .put("restartCount", why.isEmpty() ? 0 : 1);
         ObjectNode own = Json.object();
         week.path("series")
                 .valueStream()

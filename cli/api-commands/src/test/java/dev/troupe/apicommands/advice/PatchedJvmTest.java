@@ -100,6 +100,34 @@ final class PatchedJvmTest {
     }
 
     @Test
+    void noVariableIsAddedThatCouldHideOneOfAConfigMapOrReachAnotherJvm() throws Exception {
+        JvmWorkload fromMap = new JvmWorkload(image("-Xmx64m", ""), "'envFrom':[{'configMapRef':{'name':'a'}}]", 256);
+        fromMap.start().suffers("heap-full");
+        assertThat(fromMap.text()).contains("envFrom may set _JAVA_OPTIONS").doesNotContain("spec:");
+
+        JvmWorkload several = new JvmWorkload(image("-Xmx64m", ""), "'env':[]", 256);
+        several.start().counts("otherJvms", 1).suffers("heap-full");
+        assertThat(several.text()).contains("would change all of them").doesNotContain("spec:");
+    }
+
+    @Test
+    void aJvmThatDiesBeforeItsFirstReadingGetsTheTemplatesHeapDoubled() throws Exception {
+        JvmWorkload web = new JvmWorkload(image("", ""), env("JAVA_OPTS", "-Xmx64m"), 256);
+        web.suffers("heap-full");
+        web.patchAndStart();
+        assertThat(web.mebibytes(HEAP)).isEqualTo(128);
+    }
+
+    @Test
+    void aLeakIsAlsoNoticedWithACollectorThatTellsNoSurvivors() throws Exception {
+        JvmWorkload web = new JvmWorkload(image("", ""), env("JAVA_OPTS", "-Xmx64m"), 256);
+        web.start().reads("heap", 62).suffers("heap-full");
+        web.patchAndStart();
+        web.suffers("heap-full");
+        assertThat(web.text()).contains("probable leak").doesNotContain("spec:");
+    }
+
+    @Test
     void aCommandOverridesTheInitialHeapOfAConfigMap() throws Exception {
         JvmWorkload web = new JvmWorkload("export JAVA_TOOL_OPTIONS=-Xms300m", "'command':['java','-Xmx512m']", 160);
         web.start().reads("heapSurvived", 20).suffers("heap-too-large");
@@ -139,7 +167,7 @@ final class PatchedJvmTest {
                 .suffers("heap-full")
                 .put("running", true)
                 .put("text", "77 errors.");
-        assertThat(web.text()).contains("Pod web-1 still runs. 77 errors.");
+        assertThat(web.text()).contains("Pod web-1: 77 errors.");
         web.patchAndStart();
         web.suffers("heap-full");
         assertThat(web.text())
@@ -157,7 +185,7 @@ final class PatchedJvmTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one-heap-full", "outside-heap"})
+    @ValueSource(strings = {"one-heap-full", "outside-heap", "error-logged"})
     void aTroubleWithoutAPatchIsNotCalledWell(String cause) throws Exception {
         JvmWorkload web = new JvmWorkload(image("", ""), env("JAVA_OPTS", "-Xmx64m"), 256);
         web.start().suffers(cause).put("running", true).put("text", "3 errors.");
