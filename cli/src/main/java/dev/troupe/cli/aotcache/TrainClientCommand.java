@@ -14,6 +14,7 @@ import dev.troupe.cli.local.JvmOptions;
 import dev.troupe.cli.local.LocalNetwork;
 import dev.troupe.cli.local.LoopbackNode;
 import dev.troupe.cli.preflight.Preflight;
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.network.UnusedPorts;
 import dev.troupe.host.process.Installation;
 import dev.troupe.host.process.Subprocess;
@@ -26,7 +27,6 @@ import dev.troupe.pki.client.RestClient;
 import dev.troupe.testhost.TestHost;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -119,7 +119,7 @@ public final class TrainClientCommand implements Callable<Integer> {
         JsonMapper mapper = new JsonMapper();
         String state = mapper.writeValueAsString(
                 new ClusterState("", "", true, "", "", List.of(node), LocalNetwork.USUAL, false));
-        Files.writeString(ClusterDirectory.of(folder).state(), state);
+        DurableFiles.write(ClusterDirectory.of(folder).state(), DurableFiles.Access.READABLE, state);
         ConfigValueFactory.fromMap(Map.of("state", List.of(state))).render();
     }
 }

@@ -51,7 +51,7 @@ class UsageFormatTest {
     @Test
     void aRecordedLineWithFewerMeasuresIsReadAndWrittenWithAll() {
         LineResponse.line(out, UsageSeries.read(Json.read(SHORT_LINE)).line());
-        assertThat(out.toString(UTF_8)).isEqualTo(SHORT_LINE.replace("7]", "7" + ",0".repeat(20) + "]") + '\n');
+        assertThat(out.toString(UTF_8)).isEqualTo(SHORT_LINE.replace("7]", "7" + ",0".repeat(23) + "]") + '\n');
     }
 
     @Test
