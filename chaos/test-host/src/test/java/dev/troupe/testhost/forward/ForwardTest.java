@@ -3,12 +3,15 @@ package dev.troupe.testhost.forward;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.nio.channels.SocketChannel;
 import java.util.Random;
@@ -23,17 +26,19 @@ class ForwardTest {
 
     private final AtomicInteger attempts = new AtomicInteger();
     private ServerSocket pod;
+    private volatile SocketAddress destination;
     private Forward forward;
 
     @BeforeEach
     void open() throws IOException {
         pod = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         pod.setSoTimeout(TIMEOUT_MILLIS);
+        destination = pod.getLocalSocketAddress();
         forward = Forward.open(() -> {
             attempts.incrementAndGet();
             SocketChannel channel = SocketChannel.open();
             channel.configureBlocking(false);
-            channel.connect(pod.getLocalSocketAddress());
+            channel.connect(destination);
             return channel;
         });
     }
@@ -136,9 +141,17 @@ class ForwardTest {
 
     @Test
     void aRefusedConnectionIsResetAndNotTriedAgain() throws IOException {
-        pod.close();
-        try (Socket client = connect()) {
-            assertIsReset(client);
+        // A closed listener may still accept: another test can take its port, or fork a process that inherits it.
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            destination = notListening.getLocalSocketAddress();
+            assertThatThrownBy(() -> {
+                        try (Socket client = connect()) {
+                            client.getInputStream().read();
+                        }
+                    })
+                    .isInstanceOf(SocketException.class)
+                    .hasMessageContaining("reset");
         }
         assertThat(attempts).hasValue(1);
         assertThat(forward.lastFailure())
@@ -155,6 +168,6 @@ class ForwardTest {
             assertIsReset(client);
             assertIsReset(server);
         }
-        assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
+        await().untilAsserted(() -> assertThatThrownBy(() -> connect().close()).isInstanceOf(ConnectException.class));
     }
 }
