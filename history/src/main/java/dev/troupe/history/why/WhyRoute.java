@@ -77,7 +77,8 @@ public final class WhyRoute implements HistoryRoute {
         boolean now = !query.has("at");
         long revision = now ? Long.MAX_VALUE : parts.history().revisionAt(parts.moment(query, "at"));
         PresentState present = new PresentState(parts, caller);
-        Found found = find(allowed, revision, visible, present);
+        // Finding the warnings takes a scan of all Events in the namespace, and no diagnosis needs them.
+        Found found = find(allowed, revision, visible, present, now && !query.has("only"));
         RunReadings readings = new RunReadings(parts, usages, caller);
         if (query.has("only")) {
             return new Diagnoses(diagnoses(found, readings, logs(found.explanation(), found.logs()), now));
@@ -147,12 +148,12 @@ public final class WhyRoute implements HistoryRoute {
     }
 
     /** @param revision the largest number for the present */
-    private Found find(List<ResourceKey> keys, long revision, VisiblePast visible, PresentState present) {
+    private Found find(
+            List<ResourceKey> keys, long revision, VisiblePast visible, PresentState present, boolean withWarnings) {
         return parts.history().lookUp(rows -> {
             RowSearch search = new RowSearch(rows);
             Numbered last = last(search, keys, revision, visible);
-            List<String> warnings =
-                    revision == Long.MAX_VALUE ? present.warnings(last.entry().object()) : List.of();
+            List<String> warnings = withWarnings ? present.warnings(last.entry().object()) : List.of();
             Explanation explanation = Explanation.of(search, last, visible::shows, warnings);
             boolean logs = isBoundPod(last.entry()) && lastLines.mayRead(present.caller(), last.entry(), search.anew());
             return new Found(explanation, logs);
