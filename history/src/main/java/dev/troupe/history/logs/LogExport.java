@@ -16,11 +16,17 @@ import dev.troupe.protocol.object.UserInfo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Writes the logs of a recording, one pod after the other. */
@@ -39,7 +45,18 @@ public final class LogExport {
     /** The nodes that have failed, with the reason. Each further pod would wait for them again. */
     private final Map<String, String> away = new HashMap<>();
 
+    /** By node: the pods for which it has not searched yet, and the search whose lines are not written yet. */
+    private final Map<String, Queue<LoggedPod>> unasked = new LinkedHashMap<>();
+
+    private final Map<String, LogMerge> searches = new HashMap<>();
+
+    /** The uids of the pods whose logs the caller may not read. */
+    private final Set<String> forbidden = new HashSet<>();
+
     private long bytesLeft = MAX_BYTES;
+
+    /** A pod may use half of what is left, so that one which logs very much leaves room for the others. */
+    private long reservedBytes;
 
     /** @param missing receives a sentence for each part that is left out, perhaps several times */
     public LogExport(
@@ -52,36 +69,63 @@ public final class LogExport {
     }
 
     public void write(Collection<LoggedPod> pods, OutputStream out) throws IOException {
-        for (LoggedPod pod : pods) {
-            line(out, Json.object().set("log", Json.toTree(pod)));
-            Optional<String> gap = write(pod, out);
-            if (gap.isPresent()) {
-                missing.accept(gap.get());
-                line(out, Json.object().put("notice", gap.get()));
+        pods.forEach(pod ->
+                unasked.computeIfAbsent(pod.node(), _ -> new ArrayDeque<>()).add(pod));
+        try {
+            unasked.keySet().forEach(node -> askForNextPod(node, out));
+            for (LoggedPod pod : pods) {
+                line(out, Json.object().set("log", Json.toTree(pod)));
+                Optional<String> gap = write(pod);
+                if (gap.isPresent()) {
+                    missing.accept(gap.get());
+                    line(out, Json.object().put("notice", gap.get()));
+                }
+                askForNextPod(pod.node(), out);
             }
+        } finally {
+            searches.values().forEach(LogMerge::close);
         }
     }
 
-    /** Returns a sentence if lines are missing. */
-    private Optional<String> write(LoggedPod pod, OutputStream out) throws IOException {
+    /** Each node searches for its next pod while the lines of the other nodes are written. */
+    private void askForNextPod(String node, OutputStream out) {
+        LoggedPod pod = Objects.requireNonNull(unasked.get(node)).poll();
+        if (pod == null) {
+            return;
+        }
         String namespaceUid;
         try {
             namespaceUid = LogRights.namespaceUid(parts, caller, "get", pod.namespace(), pod.name());
-        } catch (ApiException forbidden) {
+        } catch (ApiException refusal) {
+            forbidden.add(pod.uid());
+            return;
+        }
+        if (away.containsKey(node)) {
+            return;
+        }
+        LogSearch search = new LogSearch(
+                new LogSearch.Scope(pod.namespace(), namespaceUid, "", pod.uid()),
+                "",
+                LogSearch.ALL,
+                LogSearch.nanos(header.from()),
+                LogSearch.nanos(header.to()),
+                "",
+                false,
+                LogSearch.ALL,
+                false);
+        LogMerge merge = new LogMerge(nodes::search, search, new PodLines(pod, out));
+        searches.put(node, merge);
+        merge.ask(List.of(node));
+    }
+
+    /** Returns a sentence if lines are missing. */
+    private Optional<String> write(LoggedPod pod) throws IOException {
+        if (forbidden.contains(pod.uid())) {
             return Optional.of(caller.user() + " may not read logs in namespace " + pod.namespace() + '.');
         }
         if (!away.containsKey(pod.node())) {
-            LogSearch search = new LogSearch(
-                    new LogSearch.Scope(pod.namespace(), namespaceUid, "", pod.uid()),
-                    "",
-                    LogSearch.ALL,
-                    LogSearch.nanos(header.from()),
-                    LogSearch.nanos(header.to()),
-                    "",
-                    false,
-                    LogSearch.ALL,
-                    false);
-            try (LogMerge merge = new LogMerge(nodes::search, search, new PodLines(pod, out))) {
+            reservedBytes = bytesLeft / 2;
+            try (LogMerge merge = Objects.requireNonNull(searches.remove(pod.node()))) {
                 merge.run(() -> List.of(pod.node()), parts.clock());
             } catch (NoRoom full) {
                 return Optional.of("The lines of pod " + pod.namespace() + '/' + pod.name() + " from " + full.time
@@ -105,9 +149,6 @@ public final class LogExport {
     private final class PodLines implements LogMerge.Sink {
         private final LoggedPod pod;
         private final OutputStream out;
-
-        /** A pod may use half of what is left, so that one which logs very much leaves room for the others. */
-        private final long reservedBytes = bytesLeft / 2;
 
         PodLines(LoggedPod pod, OutputStream out) {
             this.pod = pod;

@@ -75,6 +75,11 @@ final class LogMerge implements AutoCloseable {
         this.tail = search.tail() == LogSearch.ALL ? null : new LogTail(search.tail());
     }
 
+    /** Lets these nodes begin their search, unless they have. */
+    void ask(List<String> names) {
+        names.forEach(node -> asked.computeIfAbsent(node, _ -> new NodeLines(node, nodes.search(node, search))));
+    }
+
     /**
      * Runs until all nodes have answered. A search that follows also asks nodes that join or return.
      *
@@ -84,7 +89,7 @@ final class LogMerge implements AutoCloseable {
         long begin = LogSearch.nanos(clock.instant());
         retriedAt = begin;
         try {
-            names.get().forEach(node -> asked.put(node, new NodeLines(node, nodes.search(node, search))));
+            ask(names.get());
             for (NodeLines source : List.copyOf(asked.values())) {
                 advance(source);
             }

@@ -24,13 +24,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,12 +203,32 @@ final class RecordingRouteTest {
     @Test
     void namesANodeThatIsAwayAndAsksItOnce() throws IOException {
         cluster.row(4, "pods/shop/second", "v1 Pod", "spec: {nodeName: a}");
-        AwayNodes away = new AwayNodes(new AtomicInteger());
-        nodes = _ -> away;
+        AtomicInteger searches = new AtomicInteger();
+        nodes = logs -> new ObservedNodes(logs, _ -> {
+            searches.incrementAndGet();
+            throw new CompletionException(new TimeoutException());
+        });
         assertThat(record(ADMIN, PERIOD))
                 .containsOnlyOnce("{\"missing\":\"The logs on node a are missing: it does not answer.\"}")
                 .endsWith("{\"end\":true}\n");
-        assertThat(away.searches()).hasValue(1);
+        assertThat(searches).hasValue(1);
+    }
+
+    @Test
+    void asksAllNodesAtOnceAndEachForOnePodAtATime() throws IOException {
+        cluster.row(4, "pods/shop/second", "v1 Pod", "spec: {nodeName: a}");
+        cluster.row(5, "pods/shop/third", "v1 Pod", "spec: {nodeName: b}");
+        List<String> asked = new ArrayList<>();
+        nodes = logs ->
+                new ObservedNodes(logs, search -> asked.add(search.scope().podUid()));
+
+        List<String> written = record(ADMIN, PERIOD)
+                .lines()
+                .flatMap(line -> Json.read(line).path("log").findValuesAsText("uid").stream())
+                .toList();
+
+        assertThat(asked).containsExactly("u-web", "u-third", "u-second");
+        assertThat(written).containsExactly("u-web", "u-second", "u-third");
     }
 
     @Test
@@ -237,26 +260,28 @@ final class RecordingRouteTest {
         assertThatThrownBy(() -> record(ADMIN, PERIOD + "&namespace=shop,")).hasMessageContaining("not the name");
     }
 
-    private record AwayNodes(AtomicInteger searches) implements LogTails {
+    /** @param onSearch fails a search by throwing */
+    private record ObservedNodes(LogTails real, Consumer<LogSearch> onSearch) implements LogTails {
         @Override
         public List<String> nodes() {
-            return List.of("a");
+            return real.nodes();
         }
 
         @Override
         public CompletionStage<Flow.Publisher<ByteBuffer>> search(String node, LogSearch search) {
-            searches.incrementAndGet();
-            return CompletableFuture.failedFuture(new TimeoutException());
+            return CompletableFuture.completedFuture(search)
+                    .thenAccept(onSearch)
+                    .thenCompose(_ -> real.search(node, search));
         }
 
         @Override
         public CompletionStage<JsonNode> of(String node, String uid) {
-            return CompletableFuture.failedFuture(new TimeoutException());
+            return real.of(node, uid);
         }
 
         @Override
         public CompletionStage<Integer> erase(String node, LogSearch.Scope scope) {
-            return CompletableFuture.failedFuture(new TimeoutException());
+            return real.erase(node, scope);
         }
     }
 }

@@ -172,13 +172,15 @@ public final class Recordings {
 
     /** Returns the size of all lines so far. */
     private static long writeLine(String line, OutputStream out, long earlierBytes) throws IOException {
-        byte[] text = (line + '\n').getBytes(StandardCharsets.UTF_8);
-        if (earlierBytes + text.length > (long) RecordingHeader.MAX_MEBIBYTES << 20) {
+        byte[] text = line.getBytes(StandardCharsets.UTF_8);
+        long bytes = earlierBytes + text.length + 1;
+        if (bytes > (long) RecordingHeader.MAX_MEBIBYTES << 20) {
             throw new IOException("the recording would have more than " + RecordingHeader.MAX_MEBIBYTES
                     + " MiB after unpacking; choose a shorter period, or fewer namespaces");
         }
         out.write(text);
-        return earlierBytes + text.length;
+        out.write('\n');
+        return bytes;
     }
 
     /** Such a line of a client has the values of its application, which only a witness needs. */
