@@ -73,7 +73,9 @@ public final class UnprivilegedFork {
         Subprocess.Result result = Subprocess.run(trial, "", Subprocess.USUAL_LIMIT);
         if (!result.ok()) {
             throw new IllegalStateException(
-                    "without root a fork needs user namespaces, and this machine refuses them: " + result.said());
+                    "without root a fork needs user namespaces, and this machine refuses them: " + result.said()
+                            + "\nRun the command with sudo. Or allow them, which on Ubuntu 24.04 and later is:"
+                            + " sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0");
         }
     }
 
