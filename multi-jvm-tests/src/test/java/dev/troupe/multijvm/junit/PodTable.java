@@ -85,9 +85,10 @@ record PodTable(List<JsonNode> rows) {
         return outcomes;
     }
 
-    /** A request for a token can time out on any kind of node, and is then repeated. */
+    /** On any kind of node, a request for a token can time out, and a pod can come before the status of its bound claim. Both are repeated. */
     private static boolean isAboutBusyMachine(JsonNode event) {
-        return Json.text(event, "message").endsWith("request timed out");
+        String message = Json.text(event, "message");
+        return message.endsWith("request timed out") || message.endsWith("/data: PVC is not bound");
     }
 
     private static Outcome outcome(JsonNode pod, List<JsonNode> events) {
