@@ -79,7 +79,7 @@ class FaultCallsTest {
 
     private Cluster cluster(Map<String, String> settings) {
         HostClient client = new HostClient(
-                new HostStarter.Joined(socket, Path.of("troupe")),
+                new HostStarter.Joined(socket, List.of("troupe", "open")),
                 TestSettings.of(name -> Optional.ofNullable(settings.get(name))));
         ClusterUse use = new ClusterUse(client, "shop", FailedTest.outsideOfTests(client.settings()));
         use.allowFaults("turn 1");

@@ -10,6 +10,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -169,6 +170,7 @@ public final class TestHost {
     private String perform(TestRequest request, TestRun tests) throws Exception {
         return switch (request.text("action")) {
             case "join" -> Boolean.toString(join(request));
+            case "time" -> Instant.now().toString();
             case "leave" -> leave(request, tests);
             case "ready" -> awaitCluster(request, tests).perform(request);
             default -> tests.perform(() -> tests.actions().get().perform(request));

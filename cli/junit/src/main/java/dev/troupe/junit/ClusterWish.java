@@ -72,6 +72,7 @@ record ClusterWish(int workers, boolean containers, TestSettings settings, NodeS
         return options().equals(other.options())
                 && isKept() == other.isKept()
                 && settings.program().equals(other.settings.program())
+                && settings.engine().name().equals(other.settings.engine().name())
                 && settings.home().equals(other.settings.home());
     }
 

@@ -1,5 +1,6 @@
 package dev.troupe.junit;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -7,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks the host for the recording of a failed test, and puts it among the results of the build. */
 final class FailureRecording {
@@ -29,7 +32,8 @@ final class FailureRecording {
             }
             lines.add(
                     "This opens a recording of the test. It has no content of Secrets, but logs, ConfigMaps and environment values:");
-            lines.add("  " + quoted(use.host().launcher()) + " open " + quoted(file));
+            Stream<String> command = Stream.concat(use.host().openCommand().stream(), Stream.of(file.toString()));
+            lines.add(command.map(FailureRecording::quoted).collect(Collectors.joining(" ", "  ", "")));
             return String.join("\n", lines);
         } catch (ClusterException | IOException e) {
             return "There is no recording: " + e;
@@ -68,8 +72,11 @@ final class FailureRecording {
         }
     }
 
-    private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    /** For a POSIX shell, or on Windows for cmd and PowerShell. */
+    private static String quoted(String word) {
+        if (word.matches("[\\w./:+-]+")) {
+            return word;
+        }
+        return File.separatorChar == '\\' ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
     }
 }

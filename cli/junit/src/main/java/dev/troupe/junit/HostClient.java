@@ -2,18 +2,21 @@ package dev.troupe.junit;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.opentest4j.TestAbortedException;
 
 /** This JVM's connection to the process that has a cluster, which other JVMs of the run may use too. Thread-safe. */
 final class HostClient {
     private static final Map<ClusterWish, Future<HostClient>> STARTS = new ConcurrentHashMap<>();
 
     private final Path socket;
-    private final Path launcher;
+    private final List<String> openCommand;
     private final TestSettings settings;
     private final boolean isSimulated;
 
@@ -24,6 +27,9 @@ final class HostClient {
         } catch (ExecutionException e) {
             // Each test gets an exception of its own, because JUnit adds further failures to it.
             Throwable cause = e.getCause();
+            if (cause instanceof TestAbortedException skipped) {
+                throw new TestAbortedException(skipped.getMessage());
+            }
             throw cause instanceof ClusterException refusal
                     ? new ClusterException(String.valueOf(refusal.getMessage()), refusal.getCause())
                     : new ClusterException("cannot start a cluster: " + cause, cause);
@@ -51,13 +57,17 @@ final class HostClient {
             throw new ClusterException("this test needs real containers, but the cluster of troupe.test.kubeconfig"
                     + " only simulates pods");
         }
+        if (wish.settings().engine().isUsed()) {
+            OperationClock.OF_JVM.adjustTo(
+                    () -> Instant.parse(host.request("time").send()));
+        }
         return host;
     }
 
     /** Blocks until the cluster is ready. */
     HostClient(HostStarter.Joined joined, TestSettings settings) {
         this.socket = joined.socket();
-        this.launcher = joined.launcher();
+        this.openCommand = joined.openCommand();
         this.settings = settings;
         this.isSimulated = request("ready").send().equals("simulated");
     }
@@ -86,8 +96,8 @@ final class HostClient {
         return settings;
     }
 
-    Path launcher() {
-        return launcher;
+    List<String> openCommand() {
+        return openCommand;
     }
 
     /** Blocks until a test may run, and returns the name of its turn. */

@@ -1,15 +1,13 @@
 package dev.troupe.junit;
 
-import java.io.File;
+import dev.troupe.junit.engine.Trees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,33 +19,29 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Finds the host that another JVM of this run has started or an earlier run has kept, or starts one. A link in the home directory leads to each host's directory. */
+/** Finds the host that another JVM of this run has started or an earlier run has kept, or starts one. */
 final class HostStarter {
-    /** The shell cleans up after a host that is killed itself. With the exit code 2, it has refused its options and started nothing. */
-    private static final String HOST_OR_REMOVAL = "\"$@\" || [ $? = 2 ] || \"$@\" --remove";
-
     /** The lock of a file keeps only other processes out. A string literal is one object for all class loaders that have this library. */
     private static final Object JVM_LOCK = "dev.troupe.junit.HostStarter.JVM_LOCK";
 
-    private static final Path TMP = Path.of("/tmp");
-    private static final Path VAR_TMP = Path.of("/var/tmp");
-    private static final int MAX_TEMPORARY_BYTES = 60;
     private static final long POLL_MILLIS = 10;
     private static final long START_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long KEPT_ANSWER_SECONDS = 20;
 
     private final ClusterWish wish;
-    private final Path launcher;
+    private final HostLauncher launcher;
     private final Optional<ProcessHandle> build = build();
     private final String runName;
 
-    record Joined(Path socket, Path launcher) {}
+    /** @param openCommand opens a recording whose file is appended to it */
+    record Joined(Path socket, List<String> openCommand) {}
 
-    private HostStarter(ClusterWish wish) throws IOException {
+    private HostStarter(ClusterWish wish) throws IOException, InterruptedException {
         this.wish = wish;
-        this.launcher = TroupeProgram.find(wish.settings());
+        this.launcher = wish.settings().engine().isUsed() ? new EngineLauncher(wish) : new LocalLauncher(wish);
         ProcessHandle run = build.orElse(ProcessHandle.current());
-        String identity = List.of(run.pid(), run.info().startInstant(), launcher, LibraryVersion.TEXT, wish.options())
+        String identity = List.of(
+                        run.pid(), run.info().startInstant(), launcher.identity(), LibraryVersion.TEXT, wish.options())
                 .toString();
         this.runName = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
                 .toString();
@@ -65,7 +59,8 @@ final class HostStarter {
                 FileChannel.open(home.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
             HostStarter starter = new HostStarter(wish);
-            return new Joined(wish.isKept() ? starter.joinOrStartKept() : starter.joinOrStart(), starter.launcher);
+            Path socket = wish.isKept() ? starter.joinOrStartKept() : starter.joinOrStart();
+            return new Joined(socket, starter.launcher.openCommand());
         } catch (IOException e) {
             throw new ClusterException("cannot start a cluster: " + e, e);
         } catch (InterruptedException e) {
@@ -83,24 +78,24 @@ final class HostStarter {
         }
         Optional<ProcessHandle> ancestor = ProcessHandle.current().parent();
         while (ancestor.isPresent()
-                && !ancestor.get().info().command().orElse("").endsWith("/java")) {
+                && !ancestor.get().info().command().orElse("").matches(".*[/\\\\]java(w?\\.exe)?")) {
             ancestor = ancestor.get().parent();
         }
         return ancestor;
     }
 
     private Path joinOrStart() throws IOException, InterruptedException {
-        Path link = link(runName);
-        Optional<Path> running = target(link).map(HostStarter::socket).filter(this::joins);
+        Optional<Path> running =
+                launcher.directoryOf(runName).map(HostStarter::socket).filter(this::joins);
         if (running.isPresent()) {
             return running.get();
         }
-        return startIn(Files.createTempDirectory(temporaryFiles(), "troupe-"), link, List.of());
+        return startIn(launcher.createDirectory(), runName, List.of());
     }
 
     /** Each kept host is asked twice, because the one that serves this run already must win over an idle one. */
     private Path joinOrStartKept() throws IOException, InterruptedException {
-        KeptHosts kept = new KeptHosts(wish, launcher);
+        KeptHosts kept = new KeptHosts(wish, launcher.identity());
         List<Path> sockets =
                 kept.directories().stream().map(HostStarter::socket).toList();
         for (boolean mayBeginRun : List.of(false, true)) {
@@ -110,60 +105,31 @@ final class HostStarter {
                 }
             }
         }
-        Path directory = Files.createTempDirectory(temporaryFiles(), "troupe-");
+        Path directory = launcher.createDirectory();
         Path entry = kept.add(directory);
         Duration keep = wish.settings().keep();
         List<String> options = List.of("--keep-entry=" + entry, "--keep-seconds=" + keep.toSeconds());
-        Path socket = startIn(directory, link(String.valueOf(directory.getFileName())), options);
+        Path socket = startIn(directory, String.valueOf(directory.getFileName()), options);
         System.out.println("troupe: this cluster stays until it has been unused for "
                 + keep.toString().substring("PT".length()).toLowerCase(Locale.ROOT)
                 + ". To end all kept clusters sooner, delete the directory " + entry.getParent());
         return socket;
     }
 
-    private Path link(String name) throws IOException {
-        return Files.createDirectories(wish.settings().home().resolve("runs")).resolve(name);
-    }
-
     /** Returns the socket of the new host. */
-    private Path startIn(Path directory, Path link, List<String> options) throws IOException, InterruptedException {
+    private Path startIn(Path directory, String name, List<String> options) throws IOException, InterruptedException {
+        Process host;
         try {
-            start(directory, options);
+            host = start(directory, options);
         } catch (IOException e) {
-            TroupeProgram.delete(directory);
+            Trees.delete(directory);
             throw e;
         }
-        Files.deleteIfExists(link);
-        Files.createSymbolicLink(link, directory);
+        launcher.register(name, directory, host);
         return socket(directory);
     }
 
-    /** The path of a socket is limited, and PostgreSQL, which does not run as root, must reach its files. */
-    private Path temporaryFiles() {
-        Path usual = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
-        if (wish.needsRoot() && usual.equals(TMP) && Files.isWritable(VAR_TMP)) {
-            // Its nodes keep data elsewhere, which nothing would lead to after a reboot has emptied /tmp.
-            return VAR_TMP;
-        }
-        if (wish.isKept() && usual.startsWith(Path.of("").toAbsolutePath())) {
-            // The next "mvn clean" would delete the files by which the cluster's processes are found.
-            return wish.needsRoot() ? VAR_TMP : TMP;
-        }
-        boolean fits = usual.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_TEMPORARY_BYTES
-                && Files.isDirectory(usual)
-                && Prerequisites.closedToDatabase(usual).isEmpty();
-        return fits ? usual : TMP;
-    }
-
-    private static Optional<Path> target(Path link) throws IOException {
-        try {
-            return Optional.of(Files.readSymbolicLink(link));
-        } catch (NoSuchFileException noHost) {
-            return Optional.empty();
-        }
-    }
-
-    private static Path socket(Path directory) {
+    static Path socket(Path directory) {
         return directory.resolve("host/socket");
     }
 
@@ -201,56 +167,38 @@ final class HostStarter {
         }
     }
 
-    private void start(Path directory, List<String> options) throws IOException, InterruptedException {
-        Path own = Files.createDirectory(
-                directory.resolve("host"),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Path log = Files.createFile(own.resolve("log"));
+    private Process start(Path directory, List<String> options) throws IOException, InterruptedException {
+        Path log = Files.createFile(directory.resolve("host/log"));
+        ProcessBuilder command = launcher.command(directory, allOptions(options))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        JvmVariables.clean(command.environment());
         // An open file can still be read when a failed host has removed its directory.
         try (InputStream said = Files.newInputStream(log)) {
-            Process host = new ProcessBuilder(command(directory, options))
-                    .directory(new File("/"))
-                    .redirectInput(new File("/dev/null"))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
+            Process host = command.start();
             long begin = System.nanoTime();
             while (!joins(socket(directory))) {
                 if (host.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_NANOS) {
-                    TroupeProgram.delete(directory);
-                    throw new ClusterException(noStart(new String(said.readAllBytes(), StandardCharsets.UTF_8)));
+                    String text = new String(said.readAllBytes(), StandardCharsets.UTF_8);
+                    host.descendants().forEach(ProcessHandle::destroy);
+                    host.destroy();
+                    Trees.deleteIfPossible(directory);
+                    throw new ClusterException(launcher.explainFailure(text.strip()));
                 }
             }
-            if (wish.isKept()) {
-                // This ends only setsid. The host is then no descendant of this JVM, with which an IDE or a build might
-                // kill it.
-                host.destroy();
-            }
+            return host;
         }
     }
 
-    /** A host of another version may not know the options, and then cannot name the cause itself. */
-    private String noStart(String said) throws IOException, InterruptedException {
-        return LibraryVersion.mismatch(launcher).orElse(launcher + " did not start, and said:\n" + said.strip());
-    }
-
-    /** It has a session of its own, so that Ctrl-C and a killed process group leave it time to clean up. */
-    private List<String> command(Path directory, List<String> options) {
-        List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        if (wish.isKept()) {
-            command.add("--fork");
-        }
-        if (wish.needsRoot() && !Prerequisites.isRoot()) {
-            command.addAll(List.of("sudo", "-n"));
-        }
-        command.addAll(List.of("sh", "-c", HOST_OR_REMOVAL, "troupe-test-host", launcher.toString(), "test-host"));
-        command.addAll(List.of(directory.toString(), "--home=" + wish.settings().home()));
-        command.add("--library=" + LibraryVersion.TEXT);
-        command.add("--starter=" + ProcessHandle.current().pid());
-        build.ifPresent(process -> command.add("--build=" + process.pid()));
-        command.add("--run=" + runName);
-        command.addAll(wish.options());
-        command.addAll(options);
-        return command;
+    private List<String> allOptions(List<String> further) {
+        List<String> options =
+                new ArrayList<>(List.of("--home=" + wish.settings().home()));
+        options.add("--library=" + LibraryVersion.TEXT);
+        options.add("--starter=" + ProcessHandle.current().pid());
+        build.ifPresent(process -> options.add("--build=" + process.pid()));
+        options.add("--run=" + runName);
+        options.addAll(wish.options());
+        options.addAll(further);
+        return options;
     }
 }

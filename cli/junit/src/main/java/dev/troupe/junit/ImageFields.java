@@ -31,7 +31,7 @@ final class ImageFields {
                 .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
                 .filter(entry -> !entry.isEmpty())
                 .map(entry -> Path.of(entry).toAbsolutePath())
-                .filter(entry -> !TroupeProgram.isArtifact(entry))
+                .filter(entry -> !ProgramArtifact.isOne(entry))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }

@@ -1,11 +1,8 @@
 package dev.troupe.junit;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,15 +18,9 @@ final class KeptHosts {
     private final Path entries;
     private final String prefix;
 
-    /** A host itself notices if the jars behind its launcher change. */
-    KeptHosts(ClusterWish wish, Path launcher) throws IOException {
-        Path program = launcher.toRealPath();
-        String identity = List.of(
-                        System.getProperty("user.name"),
-                        program,
-                        Files.getLastModifiedTime(program).toMillis(),
-                        LibraryVersion.TEXT,
-                        wish.options())
+    /** @param program the {@link HostLauncher#identity} */
+    KeptHosts(ClusterWish wish, String program) throws IOException {
+        String identity = List.of(System.getProperty("user.name"), program, LibraryVersion.TEXT, wish.options())
                 .toString();
         this.entries = Files.createDirectories(wish.settings().home().resolve("kept"));
         this.prefix = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + "-";
@@ -43,7 +34,7 @@ final class KeptHosts {
         }
         List<Path> directories = new ArrayList<>();
         for (Path entry : all) {
-            Optional<Path> directory = directoryOf(entry);
+            Optional<Path> directory = HostEntries.directoryOf(entry);
             if (directory.isEmpty()) {
                 Files.deleteIfExists(entry);
             } else if (entry.equals(entry(directory.get()))) {
@@ -51,20 +42,6 @@ final class KeptHosts {
             }
         }
         return directories;
-    }
-
-    private static Optional<Path> directoryOf(Path entry) throws IOException {
-        try {
-            Path directory = Path.of(Files.readString(entry));
-            // After a reboot, anybody could have made a directory of this name.
-            boolean isOwn = directory.isAbsolute()
-                    && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(entry));
-            return isOwn ? Optional.of(directory) : Optional.empty();
-        } catch (NoSuchFileException gone) {
-            return Optional.empty();
-        } catch (IllegalArgumentException | CharacterCodingException damagedByPowerCut) {
-            return Optional.empty();
-        }
     }
 
     Path entry(Path directory) {

@@ -30,10 +30,11 @@ final class LibraryVersion {
     }
 
     private static Optional<String> ofProgram(Path launcher) throws IOException, InterruptedException {
-        Process program = new ProcessBuilder(launcher.toString(), "--version")
+        ProcessBuilder command = new ProcessBuilder(launcher.toString(), "--version")
                 .redirectInput(new File("/dev/null"))
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        JvmVariables.clean(command.environment());
+        Process program = command.start();
         try {
             if (!program.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return Optional.empty();

@@ -1,16 +1,10 @@
 package dev.troupe.junit;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a client, as the host's class of this name describes it. Immutable. */
 final class Operation {
-    /** One reading of the wall clock serves all, so that a step of it cannot change their order. */
-    private static final long EPOCH_NANOS =
-            Duration.between(Instant.EPOCH, Instant.now()).toNanos() - System.nanoTime();
-
     enum Call {
         ADD,
         LIST,
@@ -55,7 +49,7 @@ final class Operation {
     }
 
     static long now() {
-        return EPOCH_NANOS + System.nanoTime();
+        return OperationClock.OF_JVM.now();
     }
 
     void write(Result result, long endNanos, OperationBatch batch) {

@@ -27,6 +27,27 @@ final class Prerequisites {
     }
 
     static void check(ClusterWish wish) {
+        if (wish.settings().engine().isUsed()) {
+            checkForEngine(wish);
+        } else {
+            checkThisMachine(wish);
+        }
+    }
+
+    private static void checkForEngine(ClusterWish wish) {
+        if (wish.settings().kubeconfig().isPresent()) {
+            throw new ClusterException("Troupe in a container cannot test an existing cluster."
+                    + " Remove troupe.test.kubeconfig, or run these tests on Linux with troupe.test.engine=none.");
+        }
+        if (wish.containers() && !wish.settings().engine().isPrivileged()) {
+            throw new ClusterException("real containers need a privileged container of Docker or podman, which has"
+                    + " the rights of root where the engine runs. Allow that with troupe.test.privileged=true."
+                    + SIMULATED_WORKS);
+        }
+        checkHome(wish.settings().home());
+    }
+
+    private static void checkThisMachine(ClusterWish wish) {
         checkPlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
         wish.settings().kubeconfig().filter(file -> !Files.isReadable(file)).ifPresent(file -> {
             throw new ClusterException("cannot read " + file + ", which troupe.test.kubeconfig names");
@@ -65,9 +86,8 @@ final class Prerequisites {
     static void checkPlatform(String system, String processor) {
         String loader = LOADERS.get(processor);
         if (!system.equals("Linux") || loader == null) {
-            throw new ClusterException(
-                    "Troupe does not run on " + system + " for " + processor
-                            + ". Run these tests on Linux for x86-64 or ARM64, for example in a container or a virtual machine.");
+            throw new ClusterException("Troupe does not run on " + system + " for " + processor
+                    + ". Set troupe.test.engine=auto to run it in Docker or podman, or use Linux for x86-64 or ARM64.");
         }
         if (!Files.exists(Path.of(loader))) {
             throw new ClusterException("Troupe needs glibc, but this system has no " + loader

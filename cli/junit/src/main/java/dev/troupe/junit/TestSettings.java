@@ -1,5 +1,6 @@
 package dev.troupe.junit;
 
+import dev.troupe.junit.engine.ContainerEngine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * @param recordings gets the recordings of failed tests
  * @param powerOff the command that switches a machine off; empty if there is none
  * @param powerOn the command that switches it on again
+ * @param engine runs Troupe in a container
  * @param series overrides what tests say of their random faults
  */
 record TestSettings(
@@ -37,8 +39,22 @@ record TestSettings(
         Path recordings,
         List<String> powerOff,
         List<String> powerOn,
+        Engine engine,
         Series series) {
     static final String PREFIX = "troupe.test.";
+
+    private static final String NO_ENGINE = "none";
+
+    /**
+     * @param name as {@link ContainerEngine#find} takes it; empty if Troupe runs on this machine
+     * @param isPrivileged whether its container may be a privileged one
+     * @param skipsIfMissing whether tests are skipped if it does not answer
+     */
+    record Engine(Optional<String> name, boolean isPrivileged, boolean skipsIfMissing) {
+        boolean isUsed() {
+            return name.isPresent();
+        }
+    }
 
     /** @param scenario a file whose faults replace the random ones */
     record Series(OptionalLong seed, Optional<Duration> shrinkTime, Optional<Path> scenario) {}
@@ -64,7 +80,17 @@ record TestSettings(
                 paths.apply("recordings").orElseGet(TestSettings::usualRecordings),
                 words("power-off", values),
                 words("power-on", values),
+                engine(values),
                 new Series(seed(values), time("shrink", values), paths.apply("scenario")));
+    }
+
+    private static Engine engine(Function<String, Optional<String>> values) {
+        String name = values.apply("engine")
+                .orElse(System.getProperty("os.name").equals("Linux") ? NO_ENGINE : ContainerEngine.ANY);
+        return new Engine(
+                name.equals(NO_ENGINE) ? Optional.empty() : Optional.of(name),
+                isOn("privileged", values),
+                isOn("skip-without-engine", values));
     }
 
     private static OptionalLong seed(Function<String, Optional<String>> values) {

@@ -1,23 +1,17 @@
 package dev.troupe.junit;
 
+import dev.troupe.junit.engine.Trees;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the launcher {@code troupe}: that of the settings, that of the artifact {@code troupe-program}, or that in the PATH. */
 final class TroupeProgram {
-    /** The artifact has an archive with the suffix {@code .tar}, and its checksum in a file with the suffix {@code .id}. */
-    private static final String RESOURCE = "dev/troupe/program/linux-" + System.getProperty("os.arch");
-
     private TroupeProgram() {}
 
     /** The caller must hold the lock of the home directory. */
@@ -30,9 +24,9 @@ final class TroupeProgram {
             }
             return named;
         }
-        URL id = TroupeProgram.class.getClassLoader().getResource(RESOURCE + ".id");
-        if (id != null) {
-            return unpacked(id, settings.home()).resolve("troupe");
+        Optional<ProgramArtifact> artifact = ProgramArtifact.program(System.getProperty("os.arch"));
+        if (artifact.isPresent()) {
+            return unpacked(artifact.get(), settings.home()).resolve("troupe");
         }
         return inPath().orElseThrow(() -> new ClusterException("the class path has no dev.troupe:troupe-program for "
                 + System.getProperty("os.arch") + ", and the PATH has no troupe. Add that dependency, or name an"
@@ -50,43 +44,39 @@ final class TroupeProgram {
                 .findFirst();
     }
 
-    /** Whether an entry of the class path is the artifact with the program. */
-    static boolean isArtifact(Path entry) {
-        return String.valueOf(entry.getFileName()).startsWith("troupe-program-");
-    }
-
-    private static Path unpacked(URL id, Path home) throws IOException {
-        Path directory;
-        try (InputStream in = id.openStream()) {
-            directory = home.resolve("troupe-" + new String(in.readAllBytes(), StandardCharsets.UTF_8).strip());
-        }
+    private static Path unpacked(ProgramArtifact artifact, Path home) throws IOException {
+        Path directory = home.resolve("troupe-" + artifact.id());
         if (!Files.isDirectory(directory)) {
+            System.out.println("troupe: unpacking to " + directory + ", once for this version");
             Path draft = home.resolve("unpacking");
-            delete(draft); // what a killed run has left
-            try {
-                unpack(Files.createDirectory(draft));
+            Trees.delete(draft); // what a killed run has left
+            try (InputStream archive = artifact.openArchive(artifact.jar("xz", home))) {
+                unpack(archive, Files.createDirectory(draft));
                 Files.move(draft, directory);
             } finally {
-                delete(draft);
+                Trees.delete(draft);
             }
         }
         return directory;
     }
 
     /** With tar, because the program has links and executable files, and the JVM's cache depends on the times of its jars. */
-    private static void unpack(Path directory) throws IOException {
+    private static void unpack(InputStream archive, Path directory) throws IOException {
         Path errors = Files.createTempFile("troupe-tar", ".log");
         try {
-            Process tar = new ProcessBuilder("sh", "-c", "tar -xpof - && sync -f .")
+            // The rest of the archive is for containers. What follows its end is read too, so that the writer does not
+            // fail.
+            String script = "tar -xpof - --strip-components=2 opt/troupe && cat >/dev/null && sync -f .";
+            Process tar = new ProcessBuilder("sh", "-c", script)
                     .directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(errors.toFile())
                     .start();
-            String failure = feed(tar);
+            String failure = feed(archive, tar);
             if (tar.onExit().join().exitValue() != 0 || !failure.isEmpty()) {
                 String said = Files.readString(errors).lines().findFirst().orElse(failure);
                 throw new ClusterException("cannot unpack Troupe to " + directory + ": " + said
-                        + ". It needs 900 MB there; troupe.test.home names another directory.");
+                        + ". It needs 550 MB there; troupe.test.home names another directory.");
             }
         } finally {
             Files.delete(errors);
@@ -94,26 +84,12 @@ final class TroupeProgram {
     }
 
     /** Returns the failure, if any. What tar says about it is mostly clearer. */
-    private static String feed(Process tar) {
-        try (OutputStream out = tar.getOutputStream();
-                InputStream archive = TroupeProgram.class.getClassLoader().getResourceAsStream(RESOURCE + ".tar")) {
+    private static String feed(InputStream archive, Process tar) {
+        try (OutputStream out = tar.getOutputStream()) {
             archive.transferTo(out);
             return "";
         } catch (IOException e) {
             return e.toString();
-        }
-    }
-
-    static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        List<Path> files;
-        try (Stream<Path> walk = Files.walk(tree)) {
-            files = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : files) {
-            Files.deleteIfExists(file);
         }
     }
 }

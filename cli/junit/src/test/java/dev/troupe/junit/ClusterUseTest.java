@@ -10,6 +10,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -28,7 +29,8 @@ class ClusterUseTest {
             server.bind(UnixDomainSocketAddress.of(socket));
             new Thread(() -> answer(server)).start();
             HostClient host = new HostClient(
-                    new HostStarter.Joined(socket, Path.of("troupe")), TestSettings.of(name -> Optional.empty()));
+                    new HostStarter.Joined(socket, List.of("troupe", "open")),
+                    TestSettings.of(name -> Optional.empty()));
             Cluster cluster = ClusterUse.ofRun(host).cluster().within(Duration.ZERO);
 
             assertThatThrownBy(() -> cluster.await("the database", () -> false))

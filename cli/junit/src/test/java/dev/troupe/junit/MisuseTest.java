@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 class MisuseTest {
     private static TestSettings settings(Map<String, String> values) {
@@ -22,6 +25,29 @@ class MisuseTest {
                 .hasMessageStartingWith("Troupe does not run on Mac OS X for aarch64");
         assertThatThrownBy(() -> Prerequisites.checkPlatform("Linux", "s390x"))
                 .hasMessageStartingWith("Troupe does not run on Linux for s390x");
+    }
+
+    private static ClusterWish inEngine(Path home, String engine, boolean containers, String... switches) {
+        Map<String, String> values = new HashMap<>(Map.of("troupe.test.home", "" + home, "troupe.test.engine", engine));
+        List.of(switches).forEach(name -> values.put("troupe.test." + name, "true"));
+        return new ClusterWish(3, containers, settings(values));
+    }
+
+    @Test
+    void withoutAnEngineATestFailsWithTheRemedyOrIsSkipped(@TempDir Path home) {
+        assertThatThrownBy(() -> HostClient.of(inEngine(home, "no-docker", false)))
+                .isInstanceOf(ClusterException.class)
+                .hasMessageContainingAll("no-docker is not installed", "Docker Desktop", "skip-without-engine");
+        assertThatThrownBy(() -> HostClient.of(inEngine(home, "false", false, "skip-without-engine")))
+                .isInstanceOf(TestAbortedException.class)
+                .hasMessageStartingWith("Troupe needs Docker or podman here, but false ps has failed");
+    }
+
+    @Test
+    void aContainerIsPrivilegedOnlyByASetting(@TempDir Path home) {
+        assertThatThrownBy(() -> Prerequisites.check(inEngine(home, "auto", true)))
+                .hasMessageContaining("troupe.test.privileged=true");
+        Prerequisites.check(inEngine(home, "auto", true, "privileged"));
     }
 
     @Test

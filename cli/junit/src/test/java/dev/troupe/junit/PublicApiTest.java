@@ -24,7 +24,7 @@ class PublicApiTest {
 
     private static List<Path> classFiles() throws IOException {
         try (Stream<Path> files = Files.list(CLASSES)) {
-            return files.sorted().toList();
+            return files.filter(Files::isRegularFile).sorted().toList();
         }
     }
 

@@ -63,6 +63,12 @@ public final class OpenCommand implements Callable<Integer> {
     @Option(names = "--no-browser", description = "Only prints the link.")
     private boolean noBrowser;
 
+    @Option(
+            names = "--in-container",
+            hidden = true,
+            description = "Tells that the user cannot reach this machine's files.")
+    private boolean isInContainer;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (port < 0 || port > HIGHEST_PORT) {
@@ -109,8 +115,12 @@ public final class OpenCommand implements Callable<Integer> {
             URI link = view.isEmpty() ? proxy.link(namespace) : proxy.linkToView(view);
             System.out.println("Its web page, until Ctrl-C. The link logs in one browser:");
             System.out.println("  " + link);
-            System.out.println("For troupe why, logs, history and at, and for kubectl, in another terminal:");
-            System.out.println("  export KUBECONFIG=" + kubeconfig + " KUBECACHEDIR=" + folder.resolve("cache"));
+            if (isInContainer) {
+                System.out.println("For troupe why, logs and history, add one to this command: -- troupe why pod/NAME");
+            } else {
+                System.out.println("For troupe why, logs, history and at, and for kubectl, in another terminal:");
+                System.out.println("  export KUBECONFIG=" + kubeconfig + " KUBECACHEDIR=" + folder.resolve("cache"));
+            }
             if (!noBrowser) {
                 UiCommand.show(link);
             }

@@ -55,6 +55,9 @@ public final class WebhookClient {
     /** Certificates change rarely; the clients of former ones are closed together. */
     private static final int MAX_AUTHORITIES = 200;
 
+    /** In a container of the JUnit library, this proxy leads all calls to the machine of the tests. */
+    private static final @Nullable Integer PROXY_OF_CONTAINER = Integer.getInteger("troupe.webhook-proxy-port");
+
     private final WebhookServices services;
     private final Egress egress;
     private final Map<String, HttpClient> byAuthorities;
@@ -134,7 +137,11 @@ public final class WebhookClient {
             ServiceEndpoints.Address endpoint = services.endpoint(address.service(), address.port());
             options.setServer(SocketAddress.inetSocketAddress(endpoint.port(), Authority.bracketed(endpoint.host())));
         }
-        proxy(address).ifPresent(proxy -> options.setProxyOptions(options(proxy)));
+        if (PROXY_OF_CONTAINER != null) {
+            options.setProxyOptions(new ProxyOptions().setHost("127.0.0.1").setPort(PROXY_OF_CONTAINER));
+        } else {
+            proxy(address).ifPresent(proxy -> options.setProxyOptions(options(proxy)));
+        }
         if (traceparent != null) {
             options.putHeader("traceparent", traceparent);
         }

@@ -1,0 +1,41 @@
+package dev.troupe.junit;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/** The time of operations, in nanoseconds since the epoch. One reading of a wall clock serves all, so that a step of it cannot change their order. */
+final class OperationClock {
+    static final OperationClock OF_JVM = new OperationClock();
+
+    private static final int READINGS = 5;
+
+    private volatile long offsetNanos = nanos(Instant.now()) - System.nanoTime();
+    private boolean isAdjusted;
+
+    long now() {
+        return offsetNanos + System.nanoTime();
+    }
+
+    /**
+     * Follows the clock by which the host times its faults, because that of a virtual machine can be far off. It takes the quickest of some
+     * readings. Only the first call has an effect, and it must come before the first operation.
+     */
+    synchronized void adjustTo(Supplier<Instant> hostTime) {
+        long shortest = Long.MAX_VALUE;
+        for (int reading = 0; reading < READINGS && !isAdjusted; reading++) {
+            long before = System.nanoTime();
+            long theirs = nanos(hostTime.get());
+            long roundTrip = System.nanoTime() - before;
+            if (roundTrip < shortest) {
+                shortest = roundTrip;
+                offsetNanos = theirs - before - roundTrip / 2;
+            }
+        }
+        isAdjusted = true;
+    }
+
+    private static long nanos(Instant time) {
+        return Duration.between(Instant.EPOCH, time).toNanos();
+    }
+}
