@@ -53,6 +53,8 @@ strip binutils binutils'
 
 # shellcheck source=packaging/tests.sh
 . "$root/packaging/tests.sh"
+# shellcheck source=packaging/training.sh
+. "$root/packaging/training.sh"
 
 # maven ARGUMENT…: shows the progress, and the errors of a failure. The whole output goes to a file.
 maven() {
@@ -116,6 +118,7 @@ compile() {
   local module=$1
   ! is_built "$module" || return 0 # another command has built it in the meantime
   provide_maven
+  stop_background_training
   say "building Troupe; the first build takes about three minutes on two cores"
   remove_jars
   maven -T 1C package -Dmaven.test.skip=true -pl "cli,$module" -am
@@ -126,6 +129,7 @@ compile() {
 # Copies Maven's output to a new folder, and removes older folders that no process uses.
 publish() {
   local module next old
+  stop_background_training
   next=$(mktemp -d "$target/program-XXXXXX")
   chmod 755 "$next"
   cp -Rp "$target"/cli-*.jar "$target/lib" "$next/"
@@ -139,25 +143,6 @@ publish() {
   for old in "$target"/program-*; do
     [ "$old" = "$next" ] || grep -qsF "$old/" /proc/[0-9]*/cmdline || rm -rf "$old"
   done
-}
-
-# Runs a node under load after each build, so that the JVM's cache contains linked classes and profiles. Without the
-# cache, starting takes three times as long. TROUPE_CACHE=no skips this step.
-train() {
-  [ "${TROUPE_CACHE:-}" != no ] && [ "${TROUPE_BUILD:-}" != no ] || return 0
-  [ -f "$program/trained" ] || one_at_a_time make_cache
-}
-
-make_cache() {
-  [ ! -f "$program/trained" ] || return 0
-  ensure_user
-  say "preparing the JVM's cache (once after a build; takes about two minutes on two cores)"
-  prepare dev.troupe.cli.Main
-  if with_progress "still preparing the cache" "${java[@]}" train; then
-    touch "$program/trained"
-  else
-    say "without the JVM's caches, nodes and commands start slowly. The next start tries again, unless TROUPE_CACHE=no is set"
-  fi
 }
 
 run_benchmark() {
@@ -194,15 +179,32 @@ run_simulator() {
     -cp "$(class_path):$program/consistency-tests:$program/simulator" dev.troupe.simulator.Main "$@"
 }
 
-make_packages() {
-  require "$package_programs"
-  ensure_user # the training run starts a database
+build_for_release() {
+  export TROUPE_CALLER=$$ # a training ends with this process
   # A commit changes the version, but no source.
   grep -qsxF "$("$root/packaging/version.sh")" "$root/lib/version/target/classes/dev/troupe/version/version.txt" ||
     rm -f "$root/cli/junit/target/built"
   build cli/junit
   provide_maven
+}
+
+make_packages() {
+  require "$package_programs"
+  ensure_user # the training run starts a database
+  build_for_release
   TROUPE_RUNTIME_JDK=${TROUPE_RUNTIME_JDK:-$(portable_jdk)} exec "$root/packaging/package.sh"
+}
+
+# install_library [--containers]
+install_library() {
+  [ $# = 0 ] || require "$runtime_programs"
+  ! is_root || ensure_user # the training run starts a database
+  build_for_release
+  rm -rf "$root/dist/maven"
+  with_progress "still packing the library" "$root/packaging/maven/package.sh" "$root/dist/maven" "$@"
+  maven -q -f "$root/dist/maven"
+  say "your local Maven repository has dev.troupe:troupe-junit now, after $SECONDS s"
+  exit
 }
 
 # tell_usage COMMAND: prints the usage and exits, unless the built program can print it. Help never builds.
@@ -236,6 +238,14 @@ USAGE
       ;;
     lint) echo 'Usage: ./troupe lint [MODULE…]: runs the formatters and linters of Java and scripts, or only Error Prone on some modules.' && exit ;;
     check-web-page) echo 'Usage: ./troupe check-web-page: runs the formatter, linter, type checker and tests of the web page.' && exit ;;
+    library)
+      cat <<'USAGE'
+Usage: ./troupe library [--containers]
+Writes the artifacts of the JUnit library to dist/maven, and installs them in your local Maven repository. Needs no root.
+  --containers   adds the artifact for real containers in Docker or podman, from this machine's containerd and its tools
+USAGE
+      exit
+      ;;
     package) echo 'Usage: ./troupe package: writes an archive, packages and the artifacts of the JUnit library to dist/. Needs root.' && exit ;;
     bench)
       [ -d "$program/benchmarks" ] || {
@@ -256,6 +266,7 @@ is_simulated() { case " $* " in *" --runtime simulated "* | *" --runtime=simulat
 check_root() {
   local refusal otherwise="An ordinary user can run these:
   ./troupe up --runtime simulated   the API, the controllers, the history and the web page, but no container
+  ./troupe library                  the library for JUnit tests
   ./troupe test --unit              the quick unit tests"
   is_root || die "$1 needs root, so run it with sudo. $otherwise"
   ! is_there unshare || refusal=$(unshare --net --mount true 2>&1) ||
@@ -277,7 +288,8 @@ check_command() {
   case "$1" in
     test) check_tests "${@:2}" ;;
     package) is_root || die "./troupe package starts a database as another user, so run it with sudo." ;;
-    lint | check-web-page | bench | simulate | build-last-release | build-older-release | build-refused-release | build-example-projects | build-known-bugs | -*) ;;
+    library) [[ $# == 1 || ${*:2} == --containers ]] || die "./troupe library takes only the option --containers." ;;
+    lint | check-web-page | background-training | bench | simulate | build-last-release | build-older-release | build-refused-release | build-example-projects | build-known-bugs | build-artifacts | -*) ;;
     up)
       for word in "${@%%=*}"; do has_program || [[ $word != --* ]] || check_word "$word"; done
       if is_root || ! is_simulated "$@"; then check_root "./troupe up"; fi
@@ -306,13 +318,23 @@ in_checkout() {
     bench) run_benchmark "$@" ;;
     simulate) run_simulator "$@" ;;
     package) make_packages ;;
+    library) install_library "$@" ;;
     up)
       if is_root; then
         require "$runtime_programs"
         (require "$recommended_programs") || say "going on without them, so volumes or kernel modules may be unavailable"
       fi
       build
-      ! is_root || train
+      # shellcheck disable=SC2034 # the launcher reads it
+      ! lacks_cache || after_command=train_in_background
+      ;;
+    down)
+      stop_background_training
+      build
+      ;;
+    background-training)
+      run_background_training
+      exit
       ;;
     kube | init | join | rejoin)
       # For init and join, the administrator installs the packages. The preflight checks report missing ones.
@@ -330,7 +352,7 @@ in_checkout() {
       ;;
     # A build would replace classes that the calling tests use.
     test-host) has_program || die "this checkout has no build. Run $root/troupe status once." ;;
-    # The queue of tests runs these six after its own build.
+    # The queue of tests runs these seven after its own build.
     train) publish ;;
     build-last-release)
       build_last_release
@@ -346,6 +368,10 @@ in_checkout() {
       ;;
     build-example-projects)
       build_example_projects "$@"
+      exit
+      ;;
+    build-artifacts)
+      build_artifacts
       exit
       ;;
     build-known-bugs)

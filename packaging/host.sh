@@ -256,16 +256,19 @@ portable_jdk() {
   fi
 }
 
-# unpack_conda_jdk BUILD SHA256 FOLDER: a package of conda is a zip file that contains a tar file.
-unpack_conda_jdk() {
+# unpack_conda PACKAGE SHA256 PART FOLDER: a package of conda is a zip file that contains a tar file. PART is a path of two names in that.
+unpack_conda() {
   local next=$tools/next-$$
-  download "https://conda.anaconda.org/conda-forge/linux-64/$1.conda" "$2" "$next.zip" &&
+  download "https://conda.anaconda.org/conda-forge/$1.conda" "$2" "$next.zip" &&
     (require 'zstd zstd zstd') >&2 && mkdir -p "$next" &&
-    unzip -p "$next.zip" 'pkg-*' | tar --zstd -x -C "$next" --strip-components=2 --no-same-owner lib/jvm &&
-    mv -T "$next" "$3"
+    unzip -p "$next.zip" 'pkg-*' | tar --zstd -x -C "$next" --strip-components=2 --no-same-owner "$3" &&
+    mv -T "$next" "$4"
   rm -rf "$next" "$next.zip"
-  [ -d "$3" ]
+  [ -d "$4" ]
 }
+
+# unpack_conda_jdk BUILD SHA256 FOLDER
+unpack_conda_jdk() { unpack_conda "linux-64/$1" "$2" lib/jvm "$3"; }
 
 # provide_older_jdk VERSION CONDA-BUILD SHA256: exports JDK_<VERSION> for the tests. Without that JDK, only the tests that need it fail.
 provide_older_jdk() {

@@ -10,7 +10,6 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(dirname "$here")
 dist=${1:-$root/dist}
-jdk=${TROUPE_RUNTIME_JDK:-$JAVA_HOME}
 compressor=${DPKG_DEB_COMPRESSOR_TYPE:-xz}
 xz_level=1
 
@@ -19,40 +18,10 @@ most_installed_megabytes=850
 most_package_megabytes=190
 most_archive_megabytes=250
 
-# The modules that jdeps reports, except those for unused parts of libraries (java.desktop, java.compiler), and modules
-# that are loaded by name at run time: elliptic curves, Kerberos for the database, jar file systems.
-modules=java.logging,java.management,java.naming,java.net.http,java.sql,java.security.jgss,jdk.crypto.ec,jdk.httpserver,jdk.jfr
-modules+=,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
-
-say() { printf 'troupe: %s\n' "$*" >&2; }
-die() {
-  say "$*"
-  exit 1
-}
-
+# shellcheck source=packaging/program.sh
+. "$here/program.sh"
 # shellcheck source=packaging/needs.sh
 . "$here/needs.sh"
-
-make_runtime() {
-  local runtime=$program/runtime
-  say "creating the Java runtime from $jdk"
-  if [ -d "$jdk/jmods" ] || [[ $("$jdk/bin/jlink" --help) == *'run-time image enabled'* ]]; then
-    "$jdk/bin/jlink" --add-modules "$modules" --no-header-files --no-man-pages --output "$runtime"
-  else
-    # This JDK cannot link, so all its classes stay. The native libraries for desktops would need X11 and more.
-    mkdir -p "$runtime/bin"
-    cp -RL "$jdk"/bin/{java,jfr,keytool} "$runtime/bin/"
-    cp -RL "$jdk"/{conf,legal,release} "$runtime/"
-    tar -C "$jdk" -ch --exclude={src.zip,ct.sym,fonts,cacerts,'*.jsa'} \
-      --exclude=lib{awt,fontmanager,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}'*.so' lib | tar -C "$runtime" -x --no-same-owner
-  fi
-  chmod -R u+w "$runtime"
-  find "$runtime" \( -name '*.debuginfo' -o -name '*.diz' \) -delete # Debian's JDK has 700 MB of them
-  find "$runtime" -type f \( -name '*.so' -o -path '*/runtime/bin/*' -o -name jexec -o -name jspawnhelper \) \
-    -exec strip --strip-unneeded --remove-section=.comment {} +
-  # The CAs of the build machine stay out. Troupe reads the target machine's bundle, and this store if there is one.
-  ln -sf /etc/ssl/certs/java/cacerts "$runtime/lib/security/cacerts"
-}
 
 # Checks the binaries, and sets what the packages declare. The launcher compares the file "platform" with its machine.
 find_needs() {
@@ -71,33 +40,16 @@ find_needs() {
     say "warning: $jdk needs glibc $glibc, so older systems refuse these packages. TROUPE_RUNTIME_JDK can name a portable JDK, such as Temurin"
 }
 
-make_caches() {
-  say "preparing the JVM's cache (takes about a minute)"
-  "$program/troupe" train || {
-    mv "$program/train.log" "$dist/"
-    die "the training run failed; its log is now $dist/train.log"
-  }
-  rm -f "$program/train.log"
-}
-
 # The relocatable program folder: launcher, jars, Java runtime and the JVM's cache for this runtime and these jars.
 make_program() {
-  local system
-  mkdir -p "$program/lib"
-  cp -p "$root/troupe" "$root/LICENSE" "$program/"
-  cp -p "$root"/cli/target/cli-*.jar "$program/"
-  cp -p "$root"/cli/target/lib/*.jar "$program/lib/"
-  for system in osx windows "${foreign[@]}"; do
-    rm -f "$program"/lib/*-"$system"*.jar
-  done
-  "$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$(echo "$root"/cli/target/cli-*.jar)" dev.troupe.cli.aotcache.PackagedJars \
-    "$program/lib" "$work/binaries" "$architecture"
-  make_runtime
+  copy_jars "$program"
+  finish_jars "$program" "$work/binaries"
+  make_runtime "$program/runtime" "$modules"
   find_needs
   say "listing the licences"
   "$here/legal/write.sh" "$program" "$work/legal"
   chmod -R u+w,go=rX "$program"
-  [ "${TROUPE_CACHE:-}" = no ] || make_caches
+  make_caches "$program" PACKAGE "$dist"
 }
 
 commands="dev.troupe.cli.Main\$Complete"
@@ -195,15 +147,6 @@ make_rpm() {
     --define "_binary_payload $payload" "$here/troupe.spec"
 }
 
-version=$("$JAVA_HOME/bin/java" -XX:+UseSerialGC -cp "$(echo "$root"/cli/target/cli-*.jar)" dev.troupe.cli.Main --version)
-version=${version##*troupe }
-maintainer=${TROUPE_MAINTAINER:-Troupe maintainers <troupe@example.org>}
-url=${TROUPE_URL:-https://example.org/troupe}
-case "$(uname -m)" in
-  x86_64) architecture=amd64 elf_machine=X86-64 foreign=(linux-aarch linux-arm) ;;
-  aarch64) architecture=arm64 elf_machine=AArch64 foreign=(linux-x86 linux-amd) ;;
-  *) die "no package for $(uname -m)" ;;
-esac
 work=$(mktemp -d "${TMPDIR:-/tmp}/troupe-package.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
@@ -213,8 +156,9 @@ mkdir -p "$dist" "$program"
 umask 022
 
 make_program
-"$here/maven/package.sh" "$version" "$program" "$architecture" "$dist/maven"
-rm -f "$program/simulation.aot" # it saves tests some memory, which is not worth its size on every machine
+library_options=(--release "$work/legal")
+! command -v containerd >/dev/null || library_options+=(--containers)
+"$here/maven/package.sh" "$dist/maven" "${library_options[@]}"
 check_size "$program" $most_installed_megabytes
 make_system_files "$work/system"
 make_archive

@@ -6,6 +6,9 @@ last_release=9c8b045f1383325219fb9a9fb6dc4ab9d389aa30
 older_release=2583d08179a7264be8ccac24bb85365c67eeeb63
 refused_release=c6a1c347e96a02a4853250ea02db5b659534bb2f
 
+conda_gradle='gradle-9.3.1-h707e725_0'
+conda_gradle_sha256=b6a6e817bec22eef67e046b4b4f6cf023cabafd8b20a8872b6bcfe66967b3299
+
 lint_programs='shellcheck shellcheck ShellCheck
 shfmt shfmt shfmt'
 default_test_programs="${runtime_programs:?}
@@ -31,6 +34,8 @@ pebble pebble pebble
 skopeo skopeo skopeo
 bird bird2 bird
 gobgpd gobgpd golang-github-osrg-gobgp
+podman podman podman
+zstd zstd zstd
 prometheus prometheus golang-github-prometheus"
 
 # shell_files: all shell scripts of the repository, with any file name.
@@ -202,6 +207,22 @@ build_known_bugs() {
       die "cannot build examples/known-bugs"
   done
   cp "$root/examples/known-bugs/pom.xml" "$work/known-bugs.pom"
+}
+
+# Installs this build's artifacts and JUnit in a repository of their own, and provides Gradle.
+build_artifacts() {
+  local work=$root/multi-jvm-tests/target/artifacts gradle=${tools:?}/$conda_gradle version artifact
+  local maven=(mvn -B -q -Dmaven.repo.local="$work/repository")
+  provide_maven
+  [ -d "$gradle" ] || unpack_conda "noarch/$conda_gradle" "$conda_gradle_sha256" "share/${conda_gradle%-*}" "$gradle" || die "cannot get Gradle"
+  rm -rf "$work/dist" "$work/repository/dev/troupe"
+  "$root/packaging/maven/package.sh" "$work/dist" --containers
+  ln -sfn "$gradle" "$work/gradle"
+  "${maven[@]}" -f "$work/dist" || die "cannot install the artifacts"
+  version=$(sed -n 's|.*<junit.version>\(.*\)</junit.version>|\1|p' "$root/pom.xml")
+  for artifact in org.junit.jupiter:junit-jupiter org.junit.platform:junit-platform-launcher; do
+    "${maven[@]}" -N -f "$root" dependency:get -Dartifact="$artifact:$version" || die "cannot download $artifact"
+  done
 }
 
 # link_library REPOSITORY: makes this build's troupe-junit an artifact there, without the packaged program.

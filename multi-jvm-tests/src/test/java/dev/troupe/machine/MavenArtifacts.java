@@ -24,7 +24,7 @@ final class MavenArtifacts {
         }
         assertThat(jars)
                 .map(jar -> jar.getFileName().toString().replaceFirst("-[\\d.]+(?=[-.])", ""))
-                .hasSize(4)
+                .hasSize(5)
                 .contains("troupe-junit.jar", "troupe-junit-sources.jar", "troupe-junit-javadoc.jar");
     }
 

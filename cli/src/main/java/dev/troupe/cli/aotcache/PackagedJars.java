@@ -21,8 +21,8 @@ import java.util.zip.ZipOutputStream;
  * Gives the jars of a package their final form, before the JVM's cache is made for them. They lose the native libraries
  * of other systems. They also lose their compression, because a package compresses all classes together much better.
  *
- * <p>{@code packaging/package.sh} runs this class with the folder of the jars, a folder for copies of the binaries that
- * remain, and {@code amd64} or {@code arm64}.
+ * <p>{@code packaging/program.sh} runs this class with the folder of the jars, a folder for copies of the binaries that
+ * remain, and {@code amd64} or {@code arm64}. A fourth argument is a pattern of the jars that stay compressed, to save disk space.
  */
 public final class PackagedJars {
     private static final Pattern OTHER_SYSTEM =
@@ -39,7 +39,8 @@ public final class PackagedJars {
         PlainJars.make(folder);
         Path next = folder.resolve("next");
         for (Path jar : jarsIn(folder)) {
-            rewrite(jar, next, Path.of(args[1]).resolve(jar.getFileName()), machine);
+            boolean compress = args.length > 3 && jar.getFileName().toString().matches(args[3]);
+            rewrite(jar, next, Path.of(args[1]).resolve(jar.getFileName()), machine, compress);
             Files.move(next, jar, StandardCopyOption.REPLACE_EXISTING);
         }
     }
@@ -50,7 +51,7 @@ public final class PackagedJars {
         }
     }
 
-    private static void rewrite(Path jar, Path next, Path binaries, int machine) throws IOException {
+    private static void rewrite(Path jar, Path next, Path binaries, int machine, boolean compress) throws IOException {
         try (ZipFile in = new ZipFile(jar.toFile());
                 ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(next)))) {
             for (ZipEntry entry : Collections.list(in.entries())) {
@@ -67,8 +68,8 @@ public final class PackagedJars {
                     Files.createDirectories(binaries);
                     Files.write(binaries.resolve(entry.getName().replace('/', '_')), content);
                 }
-                entry.setMethod(ZipEntry.STORED);
-                entry.setCompressedSize(content.length);
+                entry.setMethod(compress ? ZipEntry.DEFLATED : ZipEntry.STORED);
+                entry.setCompressedSize(compress ? -1 : content.length);
                 out.putNextEntry(entry);
                 out.write(content);
             }

@@ -7,6 +7,7 @@ import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.cli.local.LoopbackNode;
 import dev.troupe.host.network.UnusedPorts;
+import dev.troupe.host.process.ThisUser;
 import dev.troupe.nodeprocess.NodeServer;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.database.EmbeddedPostgres;
@@ -108,7 +109,7 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
     private void trainClient(String server) throws InterruptedException {
         try {
             TrainingRun.create(
-                    TrainClientCommand.cache(), Redirect.INHERIT, "train-client", directory.toString(), server);
+                    TrainClientCommand.cache(), true, Redirect.INHERIT, "train-client", directory.toString(), server);
         } catch (IOException e) {
             System.err.println("troupe: " + Failures.text(e));
         }
@@ -134,7 +135,9 @@ public final class TrainRunCommand implements Callable<Integer>, CommandRunner.W
         for (String path : List.of("failure-detector.implementation-class", "downing-provider-class")) {
             settings.put("troupe.cluster.with-embedded-database.pekko.cluster." + path, usual.getString(path));
         }
-        settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
+        if (ThisUser.isRoot()) {
+            settings.put("troupe.persistence.embedded.binaries", "/var/lib/troupe/postgresql");
+        }
         return settings;
     }
 }

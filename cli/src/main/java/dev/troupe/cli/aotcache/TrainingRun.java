@@ -25,14 +25,14 @@ final class TrainingRun {
      * @param output receives the command's output and errors
      * @throws IOException if the command fails or hangs, or the JVM writes no cache
      */
-    static void create(Path cache, ProcessBuilder.Redirect output, String... arguments)
+    static void create(Path cache, boolean withProfiles, ProcessBuilder.Redirect output, String... arguments)
             throws IOException, InterruptedException {
         Path next = cache.resolveSibling("next-" + cache.getFileName());
         Files.deleteIfExists(next);
         Installation installation = Installation.current();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JvmOptions.forTraining(installation.home(), next));
+        command.addAll(JvmOptions.forTraining(installation.home(), next, withProfiles));
         command.addAll(List.of("-cp", installation.classPath(), "dev.troupe.cli.Main"));
         command.addAll(List.of(arguments));
         Process process = Programs.node(command)
@@ -42,12 +42,14 @@ final class TrainingRun {
         process.getOutputStream().close();
         String what = "cannot create " + cache.getFileName() + ": " + arguments[0];
         ElasticDeadline deadline = ElasticDeadline.after(LIMIT, process.toHandle());
-        while (!process.waitFor(1, TimeUnit.SECONDS)) {
-            if (deadline.hasPassed()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly().waitFor();
-                throw new IOException(what + " hangs, and was killed");
+        try {
+            while (!process.waitFor(1, TimeUnit.SECONDS)) {
+                if (deadline.hasPassed()) {
+                    throw new IOException(what + " hangs, and was killed");
+                }
             }
+        } finally {
+            kill(process);
         }
         if (process.exitValue() != 0) {
             throw new IOException(what + " ended with exit code " + process.exitValue());
@@ -56,5 +58,12 @@ final class TrainingRun {
             throw new IOException(what + " ended well, but its JVM wrote no cache");
         }
         DurableFiles.rename(next, cache);
+    }
+
+    /** After any other signal, the JVM would still start a second one to write its cache. */
+    private static void kill(Process process) {
+        List<ProcessHandle> descendants = process.descendants().toList();
+        process.destroyForcibly().onExit().join();
+        descendants.forEach(ProcessHandle::destroyForcibly);
     }
 }

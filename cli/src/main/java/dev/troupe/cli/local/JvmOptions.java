@@ -117,11 +117,13 @@ public final class JvmOptions {
      * other common options.
      *
      * @param cache the file to create
+     * @param withProfiles whether it gets the profiles for the optimizing compiler, which make it a tenth larger
      */
-    public static List<String> forTraining(Path home, Path cache) {
+    public static List<String> forTraining(Path home, Path cache, boolean withProfiles) {
         List<String> options = common(home);
         options.addAll(List.of("-XX:+UseSerialGC", "-Xmx" + TRAINING_HEAP_MEBIBYTES + "m"));
-        options.addAll(EARLY_OPTIMIZATION);
+        options.addAll(
+                withProfiles ? EARLY_OPTIMIZATION : List.of("-XX:TieredStopAtLevel=1", "-XX:-AOTRecordTraining"));
         options.add("-XX:MaxMetaspaceSize=1g"); // writing the cache takes as much again as its classes
         options.add("-XX:AOTCacheOutput=" + cache);
         return options;

@@ -40,7 +40,12 @@ class LauncherTest {
     @BeforeEach
     void copy() throws IOException {
         Files.createDirectories(checkout.resolve("packaging"));
-        for (String script : List.of("troupe", "packaging/checkout.sh", "packaging/host.sh", "packaging/tests.sh")) {
+        for (String script : List.of(
+                "troupe",
+                "packaging/checkout.sh",
+                "packaging/host.sh",
+                "packaging/tests.sh",
+                "packaging/training.sh")) {
             Files.copy(Path.of("..", script), checkout.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
         // Root may have downloaded a JDK on this machine.
@@ -130,6 +135,14 @@ class LauncherTest {
     void messagesOfTheJvmStayOutOfACommandsOutput() throws Exception {
         Result result = troupe(Map.of("JAVA_TOOL_OPTIONS", "-Xlog:gc -XX:+PrintCommandLineFlags"), "--version");
         assertThat(result.out()).isEqualTo("troupe " + TroupeVersion.TEXT + "\n");
+    }
+
+    @Test
+    void theOptionsThatACiJobGivesAllJvmsDoNotStopTheProgram() throws Exception {
+        String options = "-XX:+UseG1GC -Xms512m -Dkept='a b' -Djava.security.manager=allow";
+        Result result = troupe(Map.of("JAVA_TOOL_OPTIONS", options, "JDK_JAVA_OPTIONS", "-XX:+UseZGC"), "--version");
+        assertThat(result.out()).as(result.err()).isEqualTo("troupe " + TroupeVersion.TEXT + "\n");
+        assertThat(result.err().strip()).matches("Picked up JAVA_TOOL_OPTIONS: +-Dkept='a b'");
     }
 
     /** The JVM reads this variable after the command line, so the launcher cannot switch its log off. */
@@ -251,6 +264,28 @@ class LauncherTest {
             for outcome in fails succeeds superfluous; do train; done
             """);
         assertThat(result.out()).as(result.err()).isEqualTo("fails\nsucceeds\n");
+    }
+
+    @Test
+    void oneTrainingRunsInTheBackgroundUntilItIsStopped() throws Exception {
+        Result result = afterBuild("""
+            unset TROUPE_BUILD
+            say() { :; }
+            ensure_user() { :; }
+            attempt() { echo begun >>"$root/pipe"; sleep 600; }
+            prepare() { java=(attempt); }
+            program=$target/lib
+            [ $# = 0 ] || { run_background_training; exit; }
+            mkfifo "$root/pipe"
+            train_in_background
+            cat "$root/pipe"
+            first=$(<"$training_lock")
+            train_in_background
+            is_training && [ "$first" = "$(<"$training_lock")" ] && echo alone
+            stop_background_training
+            is_training || [ -f "$program/trained" ] || echo stopped
+            """);
+        assertThat(result.out()).as(result.err()).isEqualTo("begun\nalone\nstopped\n");
     }
 
     @Test

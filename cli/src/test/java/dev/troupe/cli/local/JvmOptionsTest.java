@@ -38,7 +38,7 @@ class JvmOptionsTest {
     /** A package's cache is created on one processor, and used on others. */
     @Test
     void theCacheHasNoMachineCode(@TempDir Path home) {
-        assertThat(List.of(JvmOptions.forTraining(home, home.resolve("cache")), JvmOptions.forNode(home, 1)))
+        assertThat(List.of(JvmOptions.forTraining(home, home.resolve("cache"), true), JvmOptions.forNode(home, 1)))
                 .allSatisfy(options -> assertThat(options).contains("-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching"));
     }
 
@@ -58,7 +58,7 @@ class JvmOptionsTest {
     /** The last option counts. Only methods that the training run optimizes have a profile in the cache. */
     @Test
     void theTrainingRunOptimizes(@TempDir Path home) {
-        assertThat(JvmOptions.forTraining(home, home.resolve("cache")))
+        assertThat(JvmOptions.forTraining(home, home.resolve("cache"), true))
                 .filteredOn(option -> option.startsWith("-XX:TieredStopAtLevel"))
                 .last()
                 .isEqualTo("-XX:TieredStopAtLevel=4");
