@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,6 +77,16 @@ public final class UserProject {
         int exitCode = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, errors, "--release", "17", "-proc:none", "-cp", classPath, "-d", classes, "" + file);
         assertThat(exitCode).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+    }
+
+    /** Compiles the page's first examples, and the tests of what must cross the boundary of a container. */
+    void compileLaptopTests() throws IOException {
+        for (String name : List.of("WebTest", "BackupTest")) {
+            compile(name, Objects.requireNonNull(examples().get(name)));
+        }
+        compile(
+                "LaptopTests",
+                Files.readString(CHECKOUT.resolve("multi-jvm-tests/src/test/resources/junit/LaptopTests.txt")));
     }
 
     /** The arguments of {@code java} that run tests in the project's directory. @param tests classes or methods */

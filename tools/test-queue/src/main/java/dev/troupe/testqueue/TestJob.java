@@ -14,7 +14,7 @@ record TestJob(String name, Load load, List<TestClass> classes) {
 
     /** The tags of classes that need a release or downloads, which the command {@code build-TAG} prepares. */
     private static final List<String> PREPARED_TAGS =
-            List.of("last-release", "older-release", "refused-release", "example-projects", "known-bugs");
+            List.of("last-release", "older-release", "refused-release", "example-projects", "known-bugs", "artifacts");
 
     /** How much of the machine a job needs. Jobs start in this order. */
     enum Load {
