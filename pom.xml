@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.troupe</groupId>
   <artifactId>troupe</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Troupe</name>
   <description>A container orchestrator that speaks Kubernetes' API and is built, inside, from actors.</description>

@@ -51,7 +51,7 @@
     <dependency>
       <groupId>dev.troupe</groupId>
       <artifactId>troupe-junit</artifactId>
-      <version>0.5.0</version>
+      <version>0.6.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

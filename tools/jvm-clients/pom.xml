@@ -4,7 +4,7 @@
   <!-- No parent: it would give the clients Troupe's versions of Vert.x, Netty, Jackson, Pekko and protobuf. -->
   <groupId>dev.troupe</groupId>
   <artifactId>jvm-clients</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <name>jvm-clients</name>
   <description>Programs on the JVM's client libraries for Kubernetes, which the tests of clusters run.</description>
 

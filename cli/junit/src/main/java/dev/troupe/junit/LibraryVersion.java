@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The version of this library, which its host must have too. */
 final class LibraryVersion {
     /** The version in the POM, with which {@code LibraryVersionTest} compares it. */
-    static final String TEXT = "0.5.0";
+    static final String TEXT = "0.6.0";
 
     /** After the plus, a program names the commit from which it was built. */
     private static final Pattern PRINTED = Pattern.compile("(?m)^troupe (\\d[^+\\s]*)");
