@@ -25,7 +25,7 @@ final class PlanRequestParser {
     private PlanRequestParser() {}
 
     private static void requireFewTokens(byte[] body) throws IOException {
-        try (JsonParser parser = Json.mapper().createParser(body)) {
+        try (JsonParser parser = Json.requestParser(body)) {
             for (long tokens = 0; parser.nextToken() != null; tokens++) {
                 if (tokens > MAX_TOKENS) {
                     throw ApiException.tooLarge(

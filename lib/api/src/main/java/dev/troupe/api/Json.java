@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.TSFBuilder;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.tree.CompactNodes;
 import dev.troupe.api.tree.CompactText;
@@ -23,30 +24,38 @@ import java.util.Map;
 
 /** JSON trees: the shared mapper and small helper functions. */
 public final class Json {
-    /** The maximum nesting depth of documents; Kubernetes objects have far fewer levels. */
+    /** The maximum nesting depth of requests; Kubernetes objects have far fewer levels. */
     public static final int MAX_NESTING_DEPTH = 500;
 
-    private static final ObjectMapper MAPPER = mapper(JsonFactory.builder());
+    private static final StreamReadConstraints REQUEST_LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(MAX_NESTING_DEPTH)
+            .maxNameLength(Integer.MAX_VALUE)
+            .build();
 
     /**
-     * Jackson keeps all field names in a table, and copies it for each document with a new name. Most stored objects have
-     * such names in their managedFields. Without the table it does not report invalid UTF-8, so this is not for requests.
+     * These admit every object that any release has stored, also inside a list, an event or a review. They only protect the
+     * stack, and against the quadratic cost of long numbers.
      */
-    private static final ObjectMapper STORED =
-            mapper(JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES));
+    private static final StreamReadConstraints STORED_LIMITS = StreamReadConstraints.builder()
+            .maxNestingDepth(StreamWriteConstraints.DEFAULT_MAX_DEPTH)
+            .maxNameLength(Integer.MAX_VALUE)
+            .maxNumberLength(10_000)
+            .build();
+
+    /**
+     * Jackson would keep thousands of field names of any length in a table, and copy it for each document with a new name.
+     * Users choose these names, so that table could fill the heap.
+     */
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                    .streamReadConstraints(STORED_LIMITS)
+                    .build())
+            .nodeFactory(CompactNodes.FACTORY)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     private Json() {}
-
-    private static ObjectMapper mapper(TSFBuilder<?, ?> factory) {
-        StreamReadConstraints limits = StreamReadConstraints.builder()
-                .maxNestingDepth(MAX_NESTING_DEPTH)
-                .build();
-        return JsonMapper.builder(factory.streamReadConstraints(limits).build())
-                .nodeFactory(CompactNodes.FACTORY)
-                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .build();
-    }
 
     public static ObjectMapper mapper() {
         return MAPPER;
@@ -60,25 +69,37 @@ public final class Json {
         return CompactNodes.FACTORY.arrayNode();
     }
 
-    /** Returns a parser for the text of a stored object. */
-    public static JsonParser storedParser(byte[] json) throws IOException {
-        return STORED.createParser(json);
+    /** Returns a parser for the body of a request, which has stricter limits than {@link #mapper}, and refuses invalid UTF-8. */
+    public static JsonParser requestParser(byte[] json) throws IOException {
+        return parserOfBytes(json, REQUEST_LIMITS);
+    }
+
+    /** Returns a parser with the limits of {@link #mapper}, which refuses invalid UTF-8, and counts offsets in bytes. */
+    public static JsonParser byteParser(byte[] json) throws IOException {
+        return parserOfBytes(json, STORED_LIMITS);
+    }
+
+    /** Jackson parses bytes only with a table of names. That of a new factory ends with the document. */
+    private static JsonParser parserOfBytes(byte[] json, StreamReadConstraints limits) throws IOException {
+        return JsonFactory.builder()
+                .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                .streamReadConstraints(limits)
+                .build()
+                .setCodec(MAPPER)
+                .createParser(json);
     }
 
     /** Parses the text of a stored object. */
     public static JsonNode readStored(byte[] json) {
         JsonNode tree = CompactText.read(json);
-        return tree != null ? tree : read(STORED, json);
+        return tree != null ? tree : read(json);
     }
 
-    /** Parses bytes that should be JSON. */
+    /** Parses bytes that should be JSON in UTF-8. */
     public static JsonNode read(byte[] json) {
-        return read(MAPPER, json);
-    }
-
-    private static JsonNode read(ObjectMapper mapper, byte[] json) {
-        try {
-            return mapper.readTree(json);
+        try (JsonParser in = byteParser(json)) {
+            JsonNode tree = MAPPER.readTree(in);
+            return tree == null ? MissingNode.getInstance() : tree;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

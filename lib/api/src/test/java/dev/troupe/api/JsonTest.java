@@ -3,8 +3,10 @@ package dev.troupe.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
@@ -48,6 +50,31 @@ class JsonTest {
         byte[] latin1 = "{\"a\":\"ä\"}".getBytes(StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> Json.read(latin1)).isInstanceOf(UncheckedIOException.class);
+    }
+
+    @Test
+    void readsWhatEarlierReleasesHaveStoredAlsoInsideAList() {
+        String object = "{\"%s\":%s1.%se1005%s}"
+                .formatted("k".repeat(60_000), "[".repeat(505), "7".repeat(999), "]".repeat(505));
+        byte[] list = ("{\"items\":[" + object + "]}").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(Json.readStored(list).path("items").get(0)).isEqualTo(Json.read(object));
+    }
+
+    /** Otherwise a few hundred requests with long names would fill the heap for good. */
+    @Test
+    void keepsNoFieldName() throws IOException {
+        byte[] json = document(1);
+        try (JsonParser first = Json.requestParser(json);
+                JsonParser second = Json.requestParser(json)) {
+            first.nextToken();
+            second.nextToken();
+            assertThat(first.nextFieldName()).isEqualTo("name-1").isNotSameAs(second.nextFieldName());
+        }
+        assertThat(Json.read(json).fieldNames().next())
+                .isNotSameAs(Json.read(json).fieldNames().next());
+        assertThat(Json.read("{\"a\":1}").fieldNames().next())
+                .isNotSameAs(Json.read("{\"a\":1}").fieldNames().next());
     }
 
     private static byte[] document(int number) {

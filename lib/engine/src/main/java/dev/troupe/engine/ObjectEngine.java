@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a valid result needs unique values, such as a cluster IP, the decision is {@link Decision.Allocate}. The entity
  *       gets them from the {@link #allocator}, and asks again from the first step.
  *   <li>{@link JournalEntries} makes the row, or only an answer if nothing has changed.
+ *   <li>The finished object must be within the {@link ObjectLimits}, so that everybody can read it again.
  *   <li>The strategy checks that the caller may write this content: a role, for example, must not grant more than its
  *       author has.
  * </ol>
@@ -41,6 +42,7 @@ public final class ObjectEngine {
     private final ObjectUpdate update;
     private final DeletionHandling deletion;
     private final DecidedWrites decided;
+    private final ObjectLimits limits;
 
     /**
      * An engine for objects that no node reads.
@@ -70,6 +72,7 @@ public final class ObjectEngine {
         this.creation = new ObjectCreation(kind, strategy, format, uids);
         this.update = new ObjectUpdate(kind, strategy, format, versions, deletion);
         this.decided = new DecidedWrites(kind, strategy, format, uids);
+        this.limits = new ObjectLimits(kind, format);
     }
 
     /**
@@ -97,22 +100,30 @@ public final class ObjectEngine {
         StoredObject current = Drafts.isPreview(request) ? null : stored;
         refuseIfStale(current, request, now);
         WriteAttempt attempt = new WriteAttempt(request, allocated, uid, now);
-        if (request.options().decided() != null) {
-            return decided.store(current, attempt);
+        boolean isDecided = request.options().decided() != null;
+        Decision decision = isDecided ? decided.store(current, attempt) : compute(current, attempt);
+        if (decision instanceof Decision.Persist persist && !(request instanceof WriteRequest.Delete)) {
+            StoredObject next = persist.answer().object();
+            limits.require(current, next, request.subresource());
+            if (!isDecided) {
+                strategy.authorizeRequest(request, current, next);
+            }
         }
-        Decision decision = switch (request) {
+        return decision;
+    }
+
+    private Decision compute(@Nullable StoredObject current, WriteAttempt attempt) {
+        WriteRequest request = attempt.request();
+        return switch (request) {
             case WriteRequest.Create create -> creation.create(current, create, attempt);
             case WriteRequest.Update replace -> update.replace(requireExisting(current, request), replace, attempt);
             case WriteRequest.Patch patch ->
                 current == null && attempt.isApply() && patch.subresource().isEmpty()
                         ? creation.apply(patch, attempt)
                         : update.patch(requireExisting(current, request), patch, attempt);
-            case WriteRequest.Delete delete -> deletion.decide(requireExisting(current, request), delete, now);
+            case WriteRequest.Delete delete ->
+                deletion.decide(requireExisting(current, request), delete, attempt.now());
         };
-        if (decision instanceof Decision.Persist persist && !(request instanceof WriteRequest.Delete)) {
-            strategy.authorizeRequest(request, current, persist.answer().object());
-        }
-        return decision;
     }
 
     /** Whether decisions can take long. */

@@ -33,9 +33,8 @@ class EventExpiryTest {
     }
 
     private StoredObject event(String name, String times) {
-        return cluster.create(
-                (ObjectNode) Json.read("{\"apiVersion\":\"v1\",\"kind\":\"Event\",\"metadata\":{\"name\":\"" + name
-                        + "\",\"namespace\":\"default\"}" + times + "}"));
+        return cluster.put((ObjectNode) Json.read("{\"apiVersion\":\"v1\",\"kind\":\"Event\",\"metadata\":{\"name\":\""
+                + name + "\",\"namespace\":\"default\"}" + times + "}"));
     }
 
     private void advance(Duration duration) {

@@ -103,7 +103,7 @@ public final class ObjectDecoder {
             throw unrecognised(type, syntax(body), body);
         }
         byte[] text = LoneSurrogates.replaced(body);
-        return typed(() -> Json.mapper().createParser(text), type, validation, Reading.plain(), body);
+        return typed(() -> Json.requestParser(text), type, validation, Reading.plain(), body);
     }
 
     /** Whether Jackson would decode the text as Go does: Jackson also accepts UTF-16 and byte order marks. */
@@ -131,7 +131,7 @@ public final class ObjectDecoder {
                 // Go's YAML parser accepts JSON that is indented with tabs.
                 byte[] text = LoneSurrogates.replaced(body);
                 return typed(
-                        () -> Json.mapper().createParser(text),
+                        () -> Json.requestParser(text),
                         type,
                         validation,
                         new Reading(new DecodingErrors(), keepZeros),
@@ -243,7 +243,7 @@ public final class ObjectDecoder {
         if (problem != null) {
             return UNRECOGNISED + problem;
         }
-        try (JsonParser in = Json.mapper().createParser(body)) {
+        try (JsonParser in = Json.requestParser(body)) {
             TypeMeta.scan(in);
             return UNRECOGNISED + "the text is not UTF-8";
         } catch (DecodingException e) {

@@ -119,7 +119,7 @@ public final class ProtobufEncoder {
         }
 
         private void write(byte[] json, ProtobufBuffer out) {
-            try (JsonParser in = Json.mapper().createParser(json)) {
+            try (JsonParser in = Json.byteParser(json)) {
                 in.nextToken();
                 new ProtobufWriter(json, in).message(type, out);
             } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.troupe.api.patch;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -99,9 +100,9 @@ public final class Patches {
         if (patch.length > MAX_BYTES) {
             throw ApiException.tooLarge("Request entity too large: limit is " + MAX_BYTES);
         }
-        try {
-            JsonNode tree = READER.readTree(LoneSurrogates.replaced(patch));
-            if (tree.isMissingNode()) {
+        try (JsonParser in = Json.requestParser(LoneSurrogates.replaced(patch))) {
+            JsonNode tree = READER.readTree(in);
+            if (tree == null) {
                 throw undecodable("unexpected end of JSON input");
             }
             return tree;

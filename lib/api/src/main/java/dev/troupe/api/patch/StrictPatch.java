@@ -46,7 +46,7 @@ public final class StrictPatch {
     }
 
     private static List<String> of(byte[] patch, boolean operations) {
-        try (JsonParser in = Json.mapper().createParser(LoneSurrogates.replaced(patch))) {
+        try (JsonParser in = Json.requestParser(LoneSurrogates.replaced(patch))) {
             StrictPatch reading = new StrictPatch(in, operations);
             in.nextToken();
             reading.value();

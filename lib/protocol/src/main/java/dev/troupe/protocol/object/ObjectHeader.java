@@ -52,7 +52,7 @@ public record ObjectHeader(
      * @throws IOException if the text is no JSON object
      */
     public static ObjectHeader read(byte[] json) throws IOException {
-        try (JsonParser in = Json.storedParser(json)) {
+        try (JsonParser in = Json.mapper().createParser(json)) {
             ObjectNode found = Json.object();
             in.nextToken();
             while (in.nextToken() == JsonToken.FIELD_NAME) {

@@ -75,14 +75,29 @@ class MessagesTest {
         }
     }
 
-    /** Earlier versions ignore the object as it was before admission, as they do any field that they do not know. */
+    /** Otherwise the receiver would drop the message, and the client would wait for its timeout. */
     @Test
-    void aCreateCarriesTheObjectAsItWasSent() throws IOException {
-        ObjectNode write = (ObjectNode) samples("object-write-1.json")
+    void aRequestThatIsToBeRefusedReachesItsEntity() throws IOException {
+        ObjectNode write = sampleCreate();
+        write.withObject("/request/object").put("k".repeat(60_000), 1);
+
+        Object message = read(CBOR.writeValueAsBytes(write), "object-write");
+
+        assertThat(serialization.serialize(message).get()).hasSizeGreaterThan(60_000);
+    }
+
+    private static ObjectNode sampleCreate() throws IOException {
+        return (ObjectNode) samples("object-write-1.json")
                 .valueStream()
                 .filter(each -> each.at("/request/@type").asText().equals("create"))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Earlier versions ignore the object as it was before admission, as they do any field that they do not know. */
+    @Test
+    void aCreateCarriesTheObjectAsItWasSent() throws IOException {
+        ObjectNode write = sampleCreate();
         write.withObject("/request/sent").put("kind", "Pod");
         ObjectNode later = write.deepCopy();
         later.withObject("/request").put("ofTomorrow", true);
