@@ -26,7 +26,7 @@ class DroppedHistoryTest {
             8,
             7,
             List.of(new SpaceReport.Writer("dev", "configmaps", 6)),
-            List.of(new SpaceReport.Disk("m1", 5, 4, List.of("dev"))),
+            List.of(new SpaceReport.Disk("m1", 5, 4, List.of("dev"), List.of())),
             List.of(new DroppedHistory("configmaps", List.of("dev"), 4, 8)),
             List.of("a warning"));
 

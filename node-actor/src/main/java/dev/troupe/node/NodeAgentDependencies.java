@@ -1,5 +1,6 @@
 package dev.troupe.node;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.host.network.ResolvConf;
 import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogRotation;
@@ -22,7 +23,9 @@ import dev.troupe.node.probe.Prober;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The dependencies of an agent that need its machine and runtime.
@@ -32,13 +35,15 @@ import java.util.function.Consumer;
  * @param fence decides whether exclusive pods may run
  * @param qosGroups to be updated when the node's pods have changed
  * @param maintainLogs rotates and links the logs of the listed containers, and returns at once
+ * @param unreadable the objects that exist, although the feed lacks them
  */
 record NodeAgentDependencies(
         NodeContext node,
         PodWorkerDependencies pods,
         ExclusivePodFence fence,
         QosGroupUpdater qosGroups,
-        Consumer<RuntimeListing> maintainLogs) {
+        Consumer<RuntimeListing> maintainLogs,
+        Supplier<Set<ResourceKey>> unreadable) {
 
     static NodeAgentDependencies of(
             NodeAgent.Parts parts, NodeFacts facts, RuntimeVersion runtime, AllocatedPods admitted) {
@@ -81,7 +86,7 @@ record NodeAgentDependencies(
                 parts.clock());
         QosGroupUpdater qosGroups =
                 new QosGroupUpdater(settings, facts.memoryBytes(), admitted::burstableMilliCpu, parts.blocking());
-        return new NodeAgentDependencies(node, pods, fence, qosGroups, logRotation(parts));
+        return new NodeAgentDependencies(node, pods, fence, qosGroups, logRotation(parts), parts.feed()::unreadable);
     }
 
     private static NodeContext context(NodeAgentSettings settings, NodeFacts facts, boolean isSimulated) {

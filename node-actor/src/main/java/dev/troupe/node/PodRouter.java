@@ -36,6 +36,7 @@ final class PodRouter {
     /** The pods that had containers, directories or mounts when the agent started; empty once it is synced. */
     private Set<String> foundAtStart;
 
+    private RuntimeListing listed;
     private boolean synced;
 
     /**
@@ -53,6 +54,7 @@ final class PodRouter {
         this.workers = workers;
         this.admitted = admitted;
         this.index = index;
+        this.listed = listing;
         this.lastListing.putAll(listing.byPod());
         this.foundAtStart = new HashSet<>(lastListing.keySet());
         this.foundAtStart.addAll(onDisk);
@@ -116,8 +118,9 @@ final class PodRouter {
         }
     }
 
+    /** A pod that the control plane cannot read is no orphan. Its containers run on without a worker. */
     private void removeIfOrphan(String uid) {
-        if (!workers.has(uid)) {
+        if (!workers.has(uid) && !listed.uidsOf(dependencies.unreadable().get()).contains(uid)) {
             LOG.info("removing the remains of pod {}", uid);
             spawn(uid, false).tell(new PodWorker.Absent());
         }
@@ -171,6 +174,7 @@ final class PodRouter {
 
     /** Finds what the runtime's events have missed: pods that have changed since the last listing, and orphans. */
     void relisted(RuntimeListing listing) {
+        listed = listing;
         index.forgetStrays();
         Map<String, Set<String>> seen = listing.byPod();
         Set<String> uids = new HashSet<>(seen.keySet());

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.node.log.LogLinks;
 import dev.troupe.node.log.LogRotation;
 import dev.troupe.node.plan.config.Labels;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** The sandboxes and containers of one node's pods in the runtime. */
@@ -54,6 +57,18 @@ record RuntimeListing(List<SandboxSummary> sandboxes, List<ContainerSummary> con
                     .add(container.id() + container.state());
         }
         return seen;
+    }
+
+    /** The uids of the pods with one of these keys. */
+    Set<String> uidsOf(Set<ResourceKey> pods) {
+        return sandboxes.stream()
+                .map(SandboxSummary::identity)
+                .filter(pod -> pods.stream()
+                        .anyMatch(key -> key.resource().equals(Resources.PODS)
+                                && key.namespace().equals(pod.namespace())
+                                && key.name().equals(pod.name())))
+                .map(pod -> pod.uid())
+                .collect(Collectors.toSet());
     }
 
     /** Rotates logs that have become too large, and updates the links to all logs. Blocks briefly. */

@@ -146,7 +146,7 @@ public final class Persistence implements Extension {
                 settings.keep(),
                 writer,
                 settings.disk(database, system.settings().config()));
-        this.journal = new JournalHints(recovery, writer, history.space().gate());
+        this.journal = new JournalHints(recovery, writer, history.space().gate(), feed);
         this.secrets = history.sweeper();
         this.forgetting = new Forgetting(
                 database, forgotten, this::forget, settings.history().batchRows());

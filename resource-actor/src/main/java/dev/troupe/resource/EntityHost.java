@@ -1,7 +1,10 @@
 package dev.troupe.resource;
 
+import dev.troupe.api.ApiException;
 import dev.troupe.protocol.journal.EntityJournal;
+import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.node.NodeLease;
+import dev.troupe.protocol.object.StoredObject;
 import java.time.InstantSource;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,5 +25,21 @@ record EntityHost(
     EntityHost(
             Function<String, @Nullable ActiveKind> kinds, EntityJournal journal, NodeLease lease, InstantSource clock) {
         this(kinds, journal, lease, clock, new WriteResponseCache(), new ReadableObjects(lease));
+    }
+
+    /**
+     * Returns why a valid entry may not be written now, or null.
+     *
+     * @param before the object that the entry changes; null for a creation
+     */
+    @Nullable
+    ApiException refusal(@Nullable StoredObject before, JournalEntry entry) {
+        ApiException premature = new AbsenceGuard(this::kindOf).refusal(journal.unreadable(), before, entry);
+        return premature != null ? premature : journal.refusal(before, entry);
+    }
+
+    private @Nullable String kindOf(String resource) {
+        ActiveKind kind = kinds.apply(resource);
+        return kind == null ? null : kind.definition().kind();
     }
 }

@@ -10,6 +10,7 @@ import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectState;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.WriteResponse;
 import dev.troupe.resource.ObjectCommand.Reply;
 import java.time.Duration;
@@ -159,7 +160,9 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
             passivate();
             return ObjectCommand.Refused.of(ApiException.notFound(ResourceKey.parse(entity.getEntityId())));
         }
-        return new ObjectCommand.Found(object);
+        return UnreadableObjects.isPlaceholder(object)
+                ? ObjectCommand.Refused.of(UnreadableObjects.refusal(object.key()))
+                : new ObjectCommand.Found(object);
     }
 
     private ReplyEffect<JournalEntry, ObjectState> write(
@@ -236,9 +239,9 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
         if (outage != null) { // a restart for each of many writes would keep reads waiting
             return refuse(object, write, EntityFailures.notWritten(entry.key(), outage));
         }
-        ApiException noRoom = host.journal().refusal(object, entry);
-        if (noRoom != null) {
-            return refuse(object, write, noRoom);
+        ApiException refusal = host.refusal(object, entry);
+        if (refusal != null) {
+            return refuse(object, write, refusal);
         }
         List<AllocationRequest> unused =
                 kind.engine().released(object, entry.state().object());
@@ -273,8 +276,11 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
     }
 
     private void publish(ObjectState state) {
-        host.readable().publish(state.object());
-        controller.follow(kind, state.object());
+        StoredObject object = state.object();
+        if (object == null || !UnreadableObjects.isPlaceholder(object)) {
+            host.readable().publish(object);
+            controller.follow(kind, object);
+        }
     }
 
     private ReplyEffect<JournalEntry, ObjectState> refuse(

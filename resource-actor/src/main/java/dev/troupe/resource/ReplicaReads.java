@@ -1,6 +1,5 @@
 package dev.troupe.resource;
 
-import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.feed.ChangeFeed;
@@ -48,15 +47,14 @@ public final class ReplicaReads implements ObjectClient {
 
     @Override
     public CompletionStage<StoredObject> get(ResourceKey key) {
-        if (!elsewhere.test(key)) {
+        if (!elsewhere.test(key) || feed.unreadable().contains(key)) {
             return entities.get(key);
         }
         CompletableFuture<StoredObject> read;
         synchronized (this) {
             next = next == null ? new CompletableFuture<>() : next;
-            read = next.thenCompose(current -> current
-                    ? CompletableFuture.completedFuture(feed.find(key).orElseThrow(() -> ApiException.notFound(key)))
-                    : entities.get(key));
+            read = next.thenCompose(
+                    current -> current ? CompletableFuture.completedFuture(feed.require(key)) : entities.get(key));
             if (running) {
                 return read;
             }

@@ -201,7 +201,7 @@ final class Wiring {
                 .put("", "create", new CreateVerb(dependencies))
                 .put("", "update", new UpdateVerb(dependencies, authorizer))
                 .put("", "patch", new PatchVerb(dependencies, authorizer))
-                .put("", "delete", new DeleteVerb(dependencies))
+                .put("", "delete", new DeleteVerb(dependencies, authorizer, ports.objects()))
                 .put("", "deletecollection", new DeleteCollectionVerb(dependencies, lists));
     }
 

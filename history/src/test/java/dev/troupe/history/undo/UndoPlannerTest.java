@@ -223,6 +223,16 @@ class UndoPlannerTest extends UndoRows {
     }
 
     @Test
+    void writesNoVersionThatCannotBeRead() throws IOException {
+        row("", "", "deployments.apps/n/web", "metadata: {uid: unreadable}");
+        row("alice", "UPDATED", "deployments.apps/n/web", "spec: {replicas: 2}");
+        assertThat(undo("alice").steps()).isEmpty();
+        assertThat(undo("alice").notes())
+                .extracting(Note::message)
+                .containsExactly("one of its stored versions cannot be read");
+    }
+
+    @Test
     void doesNotLeaveHalfOfWhatSomebodyHasBuiltOn() throws IOException {
         deployment("", "alice", "probe: {path: a}", "bob", "probe: {path: a, period: 5}");
         assertThat(undo("alice").steps()).isEmpty();

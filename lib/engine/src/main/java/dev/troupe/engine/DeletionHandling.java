@@ -10,8 +10,10 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.Timestamps;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.api.validation.ObjectWarnings;
+import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.time.DurationLimits;
@@ -42,6 +44,21 @@ final class DeletionHandling {
     /** Removes the object, or marks it as terminating if something holds it. */
     Decision decide(StoredObject current, WriteRequest.Delete delete, Instant now) {
         return decide(current, delete, next -> {}, now);
+    }
+
+    /** The only write to an object that cannot be read is its removal. Nobody knows its finalizers, or its uid to orphan others. */
+    Decision removeUnreadable(StoredObject placeholder, WriteRequest request, Instant now) {
+        if (!(request instanceof WriteRequest.Delete delete)
+                || !Origin.of(request.options().caller()).isPerson()) {
+            throw UnreadableObjects.refusal(placeholder.key());
+        }
+        if ("Orphan".equals(delete.propagation())) {
+            throw ApiException.badRequest(
+                    "the object cannot be read, so remove the ownerReferences of its dependents yourself, and delete it without orphaning them");
+        }
+        Preconditions.checkDeletion(placeholder, kind, delete.uid(), delete.resourceVersion());
+        StoredObject last = UnreadableObjects.placeholder(placeholder.key(), kind);
+        return JournalEntries.deleted(last, last, delete.options(), now);
     }
 
     /** As {@link #decide}, for an Eviction of a pod. */

@@ -8,6 +8,7 @@ import dev.troupe.api.format.ObjectFormats;
 import dev.troupe.protocol.object.Admission;
 import dev.troupe.protocol.object.Renewal;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.WriteRequest;
 import java.time.Instant;
 import java.util.List;
@@ -96,6 +97,9 @@ public final class ObjectEngine {
             Map<String, String> allocated,
             String uid,
             Instant now) {
+        if (stored != null && UnreadableObjects.isPlaceholder(stored)) {
+            return deletion.removeUnreadable(stored, request, now);
+        }
         // As in Kubernetes, policies and webhooks decide about a new object before its name is found to be taken.
         StoredObject current = Drafts.isPreview(request) ? null : stored;
         refuseIfStale(current, request, now);

@@ -11,6 +11,8 @@ import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A line of a worker's feed, see {@link WorkerPaths}. It depends only on its text, so workers in one JVM can share it. */
@@ -20,10 +22,10 @@ public sealed interface FeedLine {
     record Begin(long revision, BitSet buckets) implements FeedLine {}
 
     /** All existing objects have been sent. */
-    record Synced(long revision) implements FeedLine {}
+    record Synced(long revision, Set<ResourceKey> unreadable) implements FeedLine {}
 
     /** All changes up to this revision have been sent. */
-    record Head(long revision) implements FeedLine {}
+    record Head(long revision, Set<ResourceKey> unreadable) implements FeedLine {}
 
     /** A new or changed object, and the span that caused the change. */
     record Exists(StoredObject object, @Nullable String traceparent) implements FeedLine {}
@@ -80,8 +82,8 @@ public sealed interface FeedLine {
         return switch (Json.text(line, "type")) {
             case WorkerPaths.BEGIN_LINE ->
                 new Begin(revision, BitSet.valueOf(Base64.getDecoder().decode(Json.text(line, "buckets"))));
-            case WorkerPaths.SYNCED_LINE -> new Synced(revision);
-            case WorkerPaths.HEAD_LINE -> new Head(revision);
+            case WorkerPaths.SYNCED_LINE -> new Synced(revision, unreadable(line));
+            case WorkerPaths.HEAD_LINE -> new Head(revision, unreadable(line));
             case WorkerPaths.DELTA_LINE -> new Delta(key(line), line);
             case "DELETED" -> new Gone(key(line), traceparent);
             default -> {
@@ -90,6 +92,12 @@ public sealed interface FeedLine {
                 yield new Exists(StoredObject.of(key(line), object).at(version), traceparent);
             }
         };
+    }
+
+    private static Set<ResourceKey> unreadable(JsonNode line) {
+        return Json.texts(line.path(WorkerPaths.UNREADABLE)).stream()
+                .map(ResourceKey::parse)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static ResourceKey key(JsonNode line) {

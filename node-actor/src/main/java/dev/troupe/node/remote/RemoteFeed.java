@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,13 +68,13 @@ public final class RemoteFeed implements ChangeFeed {
                     heldRoutes.clear();
                     mirror.begin(begin.revision(), begin.buckets());
                 }
-                case FeedLine.Synced(long revision) -> {
+                case FeedLine.Synced(long revision, var unreadable) -> {
                     releaseRoutes();
-                    mirror.synced(revision).forEach(this::deliver);
+                    mirror.synced(revision, unreadable).forEach(this::deliver);
                 }
-                case FeedLine.Head(long head) -> {
+                case FeedLine.Head(long head, var unreadable) -> {
                     releaseRoutes();
-                    mirror.reached(head);
+                    mirror.reached(head, unreadable).forEach(this::deliver);
                     subscriptions.forEach(subscription -> subscription.bookmarkIfAsked(head));
                 }
                 case FeedLine.Exists exists ->
@@ -183,6 +184,11 @@ public final class RemoteFeed implements ChangeFeed {
     /** The number of objects of a resource. */
     int count(String resource) {
         return mirror.count(resource);
+    }
+
+    @Override
+    public Set<ResourceKey> unreadable() {
+        return mirror.unreadable();
     }
 
     @Override

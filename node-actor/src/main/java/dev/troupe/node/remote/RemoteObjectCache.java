@@ -25,12 +25,13 @@ import java.util.stream.Stream;
 final class RemoteObjectCache {
     private final Map<String, Map<ResourceKey, StoredObject>> byResource = new ConcurrentHashMap<>();
 
-    /** The objects that are deleted at {@link #synced}, unless they are sent before. */
+    /** The objects that are deleted at {@link #synced}, unless they are sent before, or are unreadable. */
     private Set<ResourceKey> doubtful = new HashSet<>();
 
     /** The first revision of the control node's era. */
     private long eraStart;
 
+    private volatile Set<ResourceKey> unreadable = Set.of();
     private volatile boolean complete;
     private volatile long head;
 
@@ -120,20 +121,30 @@ final class RemoteObjectCache {
         return last == null ? List.of() : List.of(new Change(Change.Type.DELETED, last, last));
     }
 
-    /** All existing objects have been received; returns the deletions that were missed. Policies go before their peers. */
-    List<Change> synced(long revision) {
-        List<Change> gone = doubtful.stream()
-                .sorted(Comparator.comparing(key -> !key.resource().equals(Resources.NETWORK_POLICIES)))
-                .flatMap(key -> gone(key).stream())
-                .toList();
-        doubtful = new HashSet<>();
+    /** All existing objects have been received; returns the deletions that were missed. */
+    List<Change> synced(long revision, Set<ResourceKey> unreadableNow) {
+        List<Change> gone = reached(revision, unreadableNow);
         complete = true;
-        reached(revision);
         return gone;
     }
 
-    /** All changes up to this revision have been received. */
-    void reached(long revision) {
+    /**
+     * All changes up to this revision have been received. Returns the deletions of the objects that were not sent again, and
+     * that are not merely unreadable. Policies go before their peers.
+     */
+    List<Change> reached(long revision, Set<ResourceKey> unreadableNow) {
+        unreadable = unreadableNow;
+        List<Change> gone = doubtful.stream()
+                .filter(key -> !unreadableNow.contains(key))
+                .sorted(Comparator.comparing(key -> !key.resource().equals(Resources.NETWORK_POLICIES)))
+                .flatMap(key -> gone(key).stream())
+                .toList();
+        doubtful.retainAll(unreadableNow);
         head = Math.max(head, revision);
+        return gone;
+    }
+
+    Set<ResourceKey> unreadable() {
+        return unreadable;
     }
 }

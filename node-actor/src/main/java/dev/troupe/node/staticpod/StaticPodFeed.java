@@ -9,6 +9,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.MirrorPods;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,6 +50,11 @@ record StaticPodFeed(ChangeFeed cluster, StaticPodStore store, String node, Unar
         return store.find(MirrorPods.uidOnNode(found.get()))
                 .filter(pod -> pod.key().equals(key))
                 .map(pod -> shown.apply(pod.object()));
+    }
+
+    @Override
+    public Set<ResourceKey> unreadable() {
+        return cluster.unreadable();
     }
 
     @Override

@@ -98,6 +98,23 @@ class RemoteFeedTest {
     }
 
     @Test
+    void keepsAnObjectWhileTheControlNodeCannotReadIt() {
+        String unreadable = ",\"unreadable\":[\"pods/default/a\"]}";
+        begin();
+        take(pod("ADDED", "a", 1), line("SYNCED", 4));
+        listen();
+        heard.clear();
+
+        begin();
+        take(line("SYNCED", 5).replace("}", unreadable), line("HEAD", 6).replace("}", unreadable));
+        assertThat(heard).isEmpty();
+        assertThat(feed.unreadable()).containsExactly(new ResourceKey("pods", "default", "a"));
+
+        take(line("HEAD", 7));
+        assertThat(heard).containsExactly("DELETED a@1");
+    }
+
+    @Test
     void theIngressesOfABatchAppearTogether() {
         FeedFilter ingresses = FeedFilter.of(Resources.INGRESSES);
         begin();

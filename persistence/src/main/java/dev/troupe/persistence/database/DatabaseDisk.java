@@ -56,21 +56,23 @@ public final class DatabaseDisk {
     }
 
     /** Empty if it is unknown. */
-    public Optional<SpaceReport.Disk> measure(List<String> slowed) {
+    public Optional<SpaceReport.Disk> measure(List<String> slowed, List<String> unreadable) {
         long total = totalBytes();
         long reserve = reserveBytes > 0 ? reserveBytes : Math.clamp(total / RESERVES_IN_DISK, MIN_RESERVE, MAX_RESERVE);
         return directory == null || total == 0
                 ? Optional.empty()
-                : Optional.of(new SpaceReport.Disk(node, directory.getUsableSpace(), reserve, slowed));
+                : Optional.of(new SpaceReport.Disk(node, directory.getUsableSpace(), reserve, slowed, unreadable));
     }
 
     /** The free space on the disk; {@link Long#MAX_VALUE} if the disk is unknown. */
     public long freeBytes() {
-        return measure(List.of()).map(SpaceReport.Disk::freeBytes).orElse(Long.MAX_VALUE);
+        return measure(List.of(), List.of()).map(SpaceReport.Disk::freeBytes).orElse(Long.MAX_VALUE);
     }
 
     public boolean nearsReserve() {
-        return measure(List.of()).filter(SpaceReport.Disk::nearsReserve).isPresent();
+        return measure(List.of(), List.of())
+                .filter(SpaceReport.Disk::nearsReserve)
+                .isPresent();
     }
 
     /** Keeps the write-ahead log from growing if the disk is nearly full. Blocks. */

@@ -28,6 +28,10 @@ final class FeedMetrics {
                 "troupe_feed_waiting_tasks",
                 "Batches of rows, and requests of subscribers, that wait for the feed's thread.",
                 JournalFeed::waiting);
+        gauge(
+                "troupe_unreadable_objects",
+                "Objects whose last row this node cannot decode.",
+                feed -> feed.unreadable().size());
     }
 
     private FeedMetrics() {}

@@ -8,23 +8,32 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.feed.KeyOrder;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This node's view: the objects, the window of recent rows, subscribers, and callers that wait for a revision. The
  * feed's thread writes; any thread reads.
  */
 final class FeedView {
+    private static final Logger LOG = LoggerFactory.getLogger(FeedView.class);
+
     private final Object lock = new Object();
     private final ObjectTable objects = new ObjectTable();
+    private final Set<ResourceKey> unreadable = ConcurrentHashMap.newKeySet();
     private final WatchCache window;
     private final SubscriptionIndex routes = new SubscriptionIndex();
     private final PriorityQueue<Waiter> waiters = new PriorityQueue<>(Comparator.comparingLong(Waiter::revision));
@@ -55,9 +64,25 @@ final class FeedView {
     /** Adds an object with its state before the start of the window; only before {@link #startAt}. */
     void load(CommittedRow row) {
         StoredObject object = row.object();
-        if (object != null && row.type() != ChangeType.DELETED) {
+        if (object == null || row.type() == ChangeType.DELETED) {
+            return;
+        }
+        if (UnreadableObjects.isPlaceholder(object)) {
+            setAside(object);
+        } else {
             objects.put(object);
         }
+    }
+
+    /** Subscribers learn nothing of an unreadable object, so what an earlier version has caused stays. */
+    private void setAside(StoredObject placeholder) {
+        if (unreadable.add(placeholder.key())) {
+            LOG.error("revision {}: {}", placeholder.revision(), UnreadableObjects.problem(placeholder.key()));
+        }
+    }
+
+    Set<ResourceKey> unreadable() {
+        return Collections.unmodifiableSet(unreadable);
     }
 
     void startAt(long revision) {
@@ -103,10 +128,26 @@ final class FeedView {
         if (object == null || type == null) {
             return null;
         }
-        return switch (type) {
+        if (type != ChangeType.DELETED && UnreadableObjects.isPlaceholder(object)) {
+            setAside(object);
+            return null;
+        }
+        WatchCacheEvent applied = switch (type) {
             case CREATED, UPDATED -> new WatchCacheEvent(object, true, objects.put(object));
-            case DELETED -> new WatchCacheEvent(object, false, objects.remove(object.key()));
+            case DELETED -> remove(object);
         };
+        unreadable.remove(object.key());
+        return applied;
+    }
+
+    /** Clients may still have an unreadable object from before this node's start, so they learn of its deletion too. */
+    private WatchCacheEvent remove(StoredObject last) {
+        StoredObject previous = objects.remove(last.key());
+        if (!UnreadableObjects.isPlaceholder(last)) {
+            return new WatchCacheEvent(last, false, previous);
+        }
+        StoredObject known = previous == null ? last : previous;
+        return new WatchCacheEvent(known.at(last.revision()), false, known);
     }
 
     private List<CompletableFuture<Void>> reached() {

@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -211,6 +212,11 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
     }
 
     @Override
+    public Set<ResourceKey> unreadable() {
+        return view.unreadable();
+    }
+
+    @Override
     public Listing list(FeedFilter filter) {
         return view.list(filter);
     }
@@ -336,7 +342,7 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
             readRows = Math.max(1, limit / 2);
             readAgainAfter(OUTAGE_RETRY_MILLIS);
         } catch (RuntimeException e) {
-            // Most likely a row that only a newer version of Troupe can read. Skipping it would make the view wrong.
+            // Skipping the rows would make the view wrong.
             LOG.error("cannot read the rows from {} to {}; this node's view stays at the old revision", after, upTo, e);
             readAgainAfter(UNREADABLE_RETRY_MILLIS);
         }

@@ -6,6 +6,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.protocol.journal.EntryCodec;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.RevokedAccess;
 import dev.troupe.protocol.object.StoredObject;
 import java.sql.Connection;
@@ -97,7 +98,7 @@ final class AccessState {
         } else if (id.startsWith(RowCipher.SECRETS)) {
             secrets.put(id, new SecretVersion(revision, uid(id, sequence, row)));
         } else {
-            objects.put(id, EntryCodec.decodeChange(payload, row.manifest()).object());
+            objects.put(id, SalvagedEntries.change(id, payload, row.manifest()).object());
         }
     }
 

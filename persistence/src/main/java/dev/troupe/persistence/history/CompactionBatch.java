@@ -101,7 +101,7 @@ final class CompactionBatch {
             try (ResultSet result = query.executeQuery()) {
                 while (result.next()) {
                     Row row = reader.row(result);
-                    update.setBytes(1, EntryCodec.encode(remains(EntryCodec.decode(row.payload(), row.manifest()))));
+                    update.setBytes(1, EntryCodec.encode(remains(row.entry())));
                     update.setString(
                             2,
                             row.persistenceId().startsWith(RowCipher.SECRETS) ? EntryCodec.ERASED : EntryCodec.VERSION);

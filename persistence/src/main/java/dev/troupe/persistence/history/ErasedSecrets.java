@@ -12,6 +12,7 @@ import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.RevokedAccess;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
@@ -104,8 +105,8 @@ final class ErasedSecrets {
         Sql.RowMapper<RowCipher.Stored> decrypted =
                 row -> cipher.decrypt(path, row.getLong(1), new RowCipher.Stored(row.getString(2), row.getBytes(3)));
         return Sql.first(connection, LAST_INTACT, decrypted, path, EntryCodec.ERASED)
-                .map(row ->
-                        EntryCodec.decodeChange(row.payload(), row.manifest()).object())
+                .map(row -> SalvagedEntries.change(path, row.payload(), row.manifest())
+                        .object())
                 .filter(intact -> intact.header().uid().equals(erased.header().uid()));
     }
 

@@ -9,7 +9,6 @@ import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.history.KeyFilter;
 import dev.troupe.protocol.history.ListedEvent;
 import dev.troupe.protocol.history.RevisionRange;
-import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ final class EventRangeReader {
                 snapshot.read(ALL, List.of(EntrySerializer.IDENTIFIER, last[0], span.upTo(), limit), result -> {
                     Row row = snapshot.row(result);
                     last[0] = row.ordering();
-                    each.accept(entry(row));
+                    each.accept(row.entry());
                 }));
     }
 
@@ -54,7 +53,10 @@ final class EventRangeReader {
         select(wanted, index, heads -> {
             long[] revisions = heads.stream().mapToLong(ListedEvent::revision).toArray();
             if (revisions.length > 0) {
-                snapshot.read(ROWS, List.of(revisions), result -> each.accept(entry(snapshot.row(result))));
+                snapshot.read(
+                        ROWS,
+                        List.of(revisions),
+                        result -> each.accept(snapshot.row(result).entry()));
             }
         });
     }
@@ -110,11 +112,5 @@ final class EventRangeReader {
 
     private static List<ListedEvent> only(KeyFilter wanted, List<ListedEvent> heads) {
         return heads.stream().filter(head -> wanted.test(head.key())).toList();
-    }
-
-    private static JournalEntry entry(Row row) {
-        JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
-        entry.committedAt(row.ordering());
-        return entry;
     }
 }

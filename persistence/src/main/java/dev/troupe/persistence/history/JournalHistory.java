@@ -96,7 +96,7 @@ public final class JournalHistory implements ClusterHistory {
         this.kept = new KeptSecrets(database, reader, secretTimes);
         this.compactor = new Compactor(database, reader, disk, settings.batchRows(), writer::waiting);
         this.room = new JournalSpaceMonitor(
-                new JournalSpaceMonitor.Parts(database, reader, writer, this, disk), settings.maxBytes());
+                new JournalSpaceMonitor.Parts(database, reader, writer, this, disk, feed), settings.maxBytes());
     }
 
     /** From now on, this node's database is one of several. */

@@ -11,15 +11,19 @@ import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.JournalWriter;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.persistence.journal.WriteThrottle;
+import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.DroppedHistory;
 import dev.troupe.protocol.history.JournalSpace;
 import dev.troupe.protocol.history.SpaceReport;
 import dev.troupe.protocol.log.FailureLog;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,6 +39,7 @@ public final class JournalSpaceMonitor implements JournalSpace, AutoCloseable {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(JournalSpaceMonitor.class), "journal");
     private static final long LIMIT_SECONDS = 10;
+    private static final int MAX_NAMED_OBJECTS = 20;
 
     private final Parts parts;
     private final HistoryLimit limit;
@@ -48,7 +53,12 @@ public final class JournalSpaceMonitor implements JournalSpace, AutoCloseable {
 
     /** What it works on. */
     public record Parts(
-            Database database, JournalReader reader, JournalWriter writer, ClusterHistory history, DatabaseDisk disk) {}
+            Database database,
+            JournalReader reader,
+            JournalWriter writer,
+            ClusterHistory history,
+            DatabaseDisk disk,
+            ChangeFeed feed) {}
 
     /** The disks of the members of a replicated journal. Calls do not block. */
     public interface Members {
@@ -110,7 +120,38 @@ public final class JournalSpaceMonitor implements JournalSpace, AutoCloseable {
 
     /** Empty for an external database. */
     public Optional<SpaceReport.Disk> ownDisk() {
-        return parts.disk().measure(gate.slowed());
+        return parts.disk().measure(gate.slowed(), unreadable());
+    }
+
+    private List<String> unreadable() {
+        return parts.feed().unreadable().stream()
+                .sorted()
+                .limit(MAX_NAMED_OBJECTS)
+                .map(ResourceKey::path)
+                .toList();
+    }
+
+    /** The damage may be in the database of only one member, which then needs a new copy. */
+    private List<String> unreadableWarnings(List<SpaceReport.Disk> disks) {
+        Map<String, List<String>> nodesByPath = new TreeMap<>();
+        unreadable().forEach(path -> nodesByPath.put(path, new ArrayList<>()));
+        for (SpaceReport.Disk disk : disks) {
+            disk.unreadable()
+                    .forEach(path -> nodesByPath
+                            .computeIfAbsent(path, _ -> new ArrayList<>())
+                            .add(disk.node()));
+        }
+        List<String> warnings = new ArrayList<>();
+        nodesByPath.forEach((path, nodes) -> {
+            String problem = UnreadableObjects.problem(ResourceKey.parse(path));
+            boolean othersHaveIt = !nodes.isEmpty() && nodes.size() < disks.size();
+            warnings.add(
+                    othersHaveIt
+                            ? problem + ", but only the copy of " + String.join(" and ", nodes)
+                                    + " is damaged, which troupe rejoin replaces"
+                            : problem);
+        });
+        return warnings;
     }
 
     @Override
@@ -133,6 +174,7 @@ public final class JournalSpaceMonitor implements JournalSpace, AutoCloseable {
                     + ", are changes of " + noisiest.resource() + " by " + noisiest.user());
         }
         slowed.stream().distinct().forEach(writer -> warnings.add(writer + " writes too much and is slowed"));
+        warnings.addAll(unreadableWarnings(disks));
         return new SpaceReport(
                 usage.journalBytes(),
                 usage.historyBytes(),

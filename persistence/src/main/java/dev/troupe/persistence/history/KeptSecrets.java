@@ -8,11 +8,11 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.ChunkedReads;
 import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.JournalReader;
+import dev.troupe.persistence.journal.Row;
 import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.history.KeepTimes;
 import dev.troupe.protocol.history.KeptContent;
 import dev.troupe.protocol.history.KeptSecret;
-import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
 import java.sql.Connection;
@@ -208,11 +208,7 @@ public final class KeptSecrets implements KeptContent {
     private Optional<JournalEntry> entry(String persistenceId, long sequenceNumber) throws SQLException {
         try (Connection connection = database.pooled()) {
             return Sql.first(connection, ROW, reader::row, persistenceId, sequenceNumber)
-                    .map(row -> {
-                        JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
-                        entry.committedAt(row.ordering());
-                        return entry;
-                    });
+                    .map(Row::entry);
         }
     }
 }

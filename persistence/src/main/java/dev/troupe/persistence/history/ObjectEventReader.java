@@ -6,8 +6,8 @@ import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.history.RevisionRange;
-import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,9 +99,9 @@ public final class ObjectEventReader {
 
     private JournalEntry entry(EventEnvelope event) throws SQLException {
         JournalEntry entry;
-        if (event.event() instanceof RowCipher.Stored encrypted) {
-            RowCipher.Stored plain = cipher.decrypt(event.persistenceId(), event.sequenceNr(), encrypted);
-            entry = EntryCodec.decode(plain.payload(), plain.manifest());
+        if (event.event() instanceof RowCipher.Stored stored) {
+            RowCipher.Stored plain = cipher.decrypt(event.persistenceId(), event.sequenceNr(), stored);
+            entry = SalvagedEntries.entry(event.persistenceId(), plain.payload(), plain.manifest());
         } else {
             entry = (JournalEntry) event.event();
         }

@@ -4,7 +4,6 @@ import dev.troupe.persistence.journal.EntrySerializer;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.journal.Snapshot;
-import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,9 +33,7 @@ final class ReverseEventReader {
                     ROWS, List.of(name, number, EntrySerializer.IDENTIFIER, limit), row -> rows.add(snapshot.row(row)));
             int largest = 1;
             for (Row row : rows) {
-                JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
-                entry.committedAt(row.ordering());
-                if (!wantsMore.test(entry)) {
+                if (!wantsMore.test(row.entry())) {
                     return;
                 }
                 largest = Math.max(largest, row.payload().length);

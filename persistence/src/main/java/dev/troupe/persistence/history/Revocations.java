@@ -14,6 +14,7 @@ import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.TroupeState;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -186,7 +187,7 @@ final class Revocations {
         } else {
             String uid = RowCipher.isEncrypted(manifest)
                     ? ""
-                    : EntryCodec.decodeChange(payload, manifest)
+                    : SalvagedEntries.change(id, payload, manifest)
                             .object()
                             .header()
                             .uid();

@@ -62,7 +62,12 @@ record RowHead(long revision, String name, long number, char type, String user, 
                                 : result.getBytes(5);
                         long bytes = result.getLong(4) + OVERHEAD_BYTES;
                         RowHead row = new RowHead(
-                                last[0], name, result.getLong(3), (char) begin[0], EntryCodec.user(begin), bytes);
+                                last[0],
+                                name,
+                                result.getLong(3),
+                                begin.length == 0 ? 'U' : (char) begin[0],
+                                EntryCodec.user(begin),
+                                bytes);
                         more[0] = more[0] && reader.take(row);
                     }));
             done = end;

@@ -113,10 +113,7 @@ final class SecretSweep {
 
     private static boolean isPruned(List<JournalReader.Stored> deletion) {
         return deletion.stream()
-                .map(stored -> EntryCodec.decode(
-                                stored.row().payload(), stored.row().manifest())
-                        .object()
-                        .metadata())
+                .map(stored -> stored.row().entry().object().metadata())
                 .anyMatch(secret -> !secret.uid().isEmpty()
                         && secret.annotation(KeepTimes.PRUNED).equals(secret.uid()));
     }
@@ -156,9 +153,7 @@ final class SecretSweep {
 
     private RowCipher.Stored wanted(Row row, boolean erase) {
         return erase
-                ? new RowCipher.Stored(
-                        EntryCodec.ERASED,
-                        EntryCodec.encode(withoutContent(EntryCodec.decode(row.payload(), row.manifest()))))
+                ? new RowCipher.Stored(EntryCodec.ERASED, EntryCodec.encode(withoutContent(row.entry())))
                 : cipher.encrypt(row.persistenceId(), row.sequenceNumber(), row.manifest(), row.payload());
     }
 

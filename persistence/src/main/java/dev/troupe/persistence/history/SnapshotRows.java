@@ -5,8 +5,6 @@ import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.persistence.journal.Row;
 import dev.troupe.persistence.journal.Snapshot;
 import dev.troupe.protocol.history.JournalRows;
-import dev.troupe.protocol.journal.EntryCodec;
-import dev.troupe.protocol.journal.JournalEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +33,9 @@ record SnapshotRows(Snapshot snapshot) implements JournalRows {
         } catch (SQLException e) {
             throw JournalHistory.unavailable(e);
         }
-        return rows.stream().filter(Row::isEntry).findFirst().map(row -> {
-            JournalEntry entry = EntryCodec.decode(row.payload(), row.manifest());
-            entry.committedAt(row.ordering());
-            return new Numbered(row.sequenceNumber(), entry);
-        });
+        return rows.stream()
+                .filter(Row::isEntry)
+                .findFirst()
+                .map(row -> new Numbered(row.sequenceNumber(), row.entry()));
     }
 }

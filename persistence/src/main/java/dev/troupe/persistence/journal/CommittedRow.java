@@ -3,6 +3,7 @@ package dev.troupe.persistence.journal;
 import dev.troupe.protocol.journal.ChangeType;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.trace.Tracing;
 import java.util.ArrayList;
@@ -22,12 +23,12 @@ public record CommittedRow(
         @Nullable ChangeType type,
         @Nullable StoredObject object) {
 
-    /** Decodes a row from the database or from another node. */
+    /** Decodes a row from the database or from another node. A damaged one gets a placeholder for its object. */
     public static CommittedRow of(Row row) {
         if (!row.isEntry()) {
             return new CommittedRow(row.ordering(), row.persistenceId(), row.sequenceNumber(), null, null);
         }
-        EntryCodec.Change change = EntryCodec.decodeChange(row.payload(), row.manifest());
+        EntryCodec.Change change = SalvagedEntries.change(row.persistenceId(), row.payload(), row.manifest());
         return new CommittedRow(
                 row.ordering(),
                 row.persistenceId(),

@@ -27,9 +27,11 @@ public final class EntrySerializer extends SerializerWithStringManifest {
 
     @Override
     public Object fromBinary(byte[] bytes, String manifest) {
-        // The row of a Secret can only be decrypted with its name and number, which a serializer does not get.
-        return RowCipher.isEncrypted(manifest)
-                ? new RowCipher.Stored(manifest, bytes)
-                : EntryCodec.decode(bytes, manifest);
+        try {
+            return EntryCodec.decode(bytes, manifest);
+        } catch (RuntimeException encryptedOrDamaged) {
+            // Only a reader that knows the row's name and number can decrypt or salvage it.
+            return new RowCipher.Stored(manifest, bytes);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package dev.troupe.persistence.journal;
 
 import dev.troupe.protocol.journal.EntryCodec;
+import dev.troupe.protocol.journal.JournalEntry;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,13 @@ public record Row(
     /** Whether this row is about an API object. Other persistent actors have rows in the same journal. */
     public boolean isEntry() {
         return serializerId == EntrySerializer.IDENTIFIER;
+    }
+
+    /** The entry of a row about an API object, with placeholders for its damaged parts. */
+    public JournalEntry entry() {
+        JournalEntry entry = SalvagedEntries.entry(persistenceId, payload, manifest);
+        entry.committedAt(ordering);
+        return entry;
     }
 
     /** The span that caused the write; null if it is not traced. */

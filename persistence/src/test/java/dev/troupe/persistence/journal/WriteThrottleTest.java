@@ -67,7 +67,7 @@ class WriteThrottleTest {
     }
 
     private void free(long mebibytes) {
-        gate.update(new Disk("m1", mebibytes * MIB, 48 * MIB, List.of()), 0, 1024 * MIB);
+        gate.update(new Disk("m1", mebibytes * MIB, 48 * MIB, List.of(), List.of()), 0, 1024 * MIB);
     }
 
     @Test

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class MemberDisksTest {
     private static final List<String> VOTERS = List.of("a", "b", "c");
-    private static final Disk FULL = new Disk("full", 1, 48, List.of());
-    private static final Disk FREE = new Disk("free", 1000, 48, List.of());
+    private static final Disk FULL = new Disk("full", 1, 48, List.of(), List.of());
+    private static final Disk FREE = new Disk("free", 1000, 48, List.of(), List.of());
 
     @Test
     void aFullDiskDecidesOnlyIfTheMajorityNeedsIt() {

@@ -1,6 +1,7 @@
 package dev.troupe.apiserver.verb;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
@@ -8,7 +9,10 @@ import dev.troupe.api.Resources;
 import dev.troupe.api.validation.ObjectWarnings;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.DeleteParameters;
+import dev.troupe.authorization.Authorizer;
 import dev.troupe.httpserver.Answer;
+import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.WriteOptions;
 import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
@@ -39,9 +43,14 @@ public final class DeleteVerb implements AnsweringVerb {
             "resourceslices.resource.k8s.io");
 
     private final VerbDependencies dependencies;
+    private final Authorizer authorizer;
+    private final ObjectClient withoutAdmission;
 
-    public DeleteVerb(VerbDependencies dependencies) {
+    /** @param withoutAdmission deletes objects that cannot be read, about which webhooks and policies cannot be asked */
+    public DeleteVerb(VerbDependencies dependencies, Authorizer authorizer, ObjectClient withoutAdmission) {
         this.dependencies = dependencies;
+        this.authorizer = authorizer;
+        this.withoutAdmission = withoutAdmission;
     }
 
     @Override
@@ -51,8 +60,7 @@ public final class DeleteVerb implements AnsweringVerb {
         ResponseSerializer serializer = dependencies
                 .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
-        return dependencies
-                .objects()
+        return clientFor(request)
                 .write(deletion(dependencies, request, parameters(dependencies, request), key))
                 .thenApplyAsync(
                         written -> {
@@ -63,6 +71,16 @@ public final class DeleteVerb implements AnsweringVerb {
                             return answer.withWarnings(written.warnings());
                         },
                         dependencies.converting(request.resource()));
+    }
+
+    private ObjectClient clientFor(ApiRequest request) {
+        if (!dependencies.feed().unreadable().contains(request.key())) {
+            return dependencies.objects();
+        }
+        if (!authorizer.isAdministrator(request.caller())) {
+            throw ApiException.forbidden(request.key(), UnreadableObjects.problem(request.key()));
+        }
+        return withoutAdmission;
     }
 
     /** The deletion of {@code key} with the options of the request. */

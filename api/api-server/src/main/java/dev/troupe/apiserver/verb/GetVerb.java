@@ -46,7 +46,7 @@ public final class GetVerb implements AnsweringVerb {
             return readAnyVersion(dependencies.objects(), dependencies.feed(), key);
         }
         return ResourceVersionWait.reach(dependencies.feed(), revision)
-                .thenApply(_ -> fromMemory(dependencies.feed(), key));
+                .thenApply(_ -> dependencies.feed().require(key));
     }
 
     /**
@@ -62,11 +62,7 @@ public final class GetVerb implements AnsweringVerb {
                     if (Failures.cause(failure) instanceof ApiException refusal && refusal.code() == NOT_FOUND) {
                         throw refusal;
                     }
-                    return fromMemory(feed, key);
+                    return feed.require(key);
                 });
-    }
-
-    private static StoredObject fromMemory(ChangeFeed feed, ResourceKey key) {
-        return feed.find(key).orElseThrow(() -> ApiException.notFound(key));
     }
 }

@@ -48,9 +48,11 @@ public final class ListVerb implements AnsweringVerb {
         boolean all = parameters.limit() <= 0
                 || parameters.limit() >= Integer.MAX_VALUE
                 || (selection.selective() && request.resource().conversion().isSlow());
+        List<String> warnings = IncompleteLists.check(request, dependencies.feed());
         return listing(request, parameters, selection, !all)
                 .thenApplyAsync(
-                        listing -> Answer.json(200, serializer.list(page(listing, parameters, selection))),
+                        listing -> Answer.json(200, serializer.list(page(listing, parameters, selection)))
+                                .withWarnings(warnings),
                         dependencies.workers());
     }
 

@@ -7,6 +7,7 @@ import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.request.ListParameters;
 import dev.troupe.apiserver.request.Selection;
 import dev.troupe.apiserver.verb.ApiRequest;
+import dev.troupe.apiserver.verb.IncompleteLists;
 import dev.troupe.apiserver.verb.ResourceVersionWait;
 import dev.troupe.apiserver.verb.Verb;
 import dev.troupe.apiserver.verb.VerbDependencies;
@@ -118,6 +119,7 @@ public final class WatchVerb implements Verb {
         }
         return fresh.thenApply(reached -> {
             if (initial) {
+                IncompleteLists.check(request, feed);
                 return 0L;
             }
             if (asked > 0 && !dependencies.oldRevisions().mayContinue(request, asked)) {

@@ -59,7 +59,7 @@ final class FeedCursor {
         }
         Deque<byte[]> text = batch.text();
         if (withHead || hasRoutes) {
-            text.add(FeedLines.reached(WorkerPaths.HEAD_LINE, head));
+            text.add(FeedLines.reached(WorkerPaths.HEAD_LINE, head, cluster.feed.unreadable()));
         }
         return text;
     }
@@ -71,7 +71,7 @@ final class FeedCursor {
         if (begin != null) {
             text.addFirst(begin);
         }
-        text.add(FeedLines.reached(WorkerPaths.SYNCED_LINE, head));
+        text.add(FeedLines.reached(WorkerPaths.SYNCED_LINE, head, cluster.feed.unreadable()));
         return text;
     }
 

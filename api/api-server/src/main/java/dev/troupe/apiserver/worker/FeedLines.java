@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.Set;
 
 /** Encodes the lines of a worker's feed; {@link WorkerPaths} describes them. */
 final class FeedLines {
@@ -61,8 +62,10 @@ final class FeedLines {
     }
 
     /** {@code SYNCED} or {@code HEAD}. */
-    static byte[] reached(String type, long revision) {
-        return bytes("{\"type\":\"" + type + "\",\"revision\":" + revision + "}\n");
+    static byte[] reached(String type, long revision, Set<ResourceKey> unreadable) {
+        ObjectNode line = Json.object().put("type", type).put("revision", revision);
+        unreadable.forEach(key -> line.withArrayProperty(WorkerPaths.UNREADABLE).add(key.path()));
+        return line(line);
     }
 
     private static ObjectNode about(String type, ResourceKey key) {

@@ -62,7 +62,7 @@ record JournalCheck(ChangeFeed feed, ClusterHistory history) {
         }
         ResourceKey key = ResourceKey.parse(query.text(WorkerPaths.SEEN));
         long present = feed.find(key).map(StoredObject::revision).orElse(Long.MAX_VALUE);
-        if (present <= revision) {
+        if (present <= revision && !feed.unreadable().contains(key)) {
             return CompletableFuture.completedFuture(present < revision);
         }
         return CompletableFuture.supplyAsync(

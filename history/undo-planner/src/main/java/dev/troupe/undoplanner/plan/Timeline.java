@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.history.Origin;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,13 @@ public record Timeline(ResourceKey key, List<ObjectVersion> versions) {
 
     public ObjectVersion present() {
         return versions.getLast();
+    }
+
+    /** Whether the row of a version is damaged, so that nobody knows what has changed. */
+    boolean isDamaged() {
+        return versions.stream()
+                .anyMatch(version ->
+                        UnreadableObjects.isPlaceholder(version.metadata().uid()));
     }
 
     /** The changes of what is declared. */

@@ -52,6 +52,8 @@ public final class UndoPlanner {
             Optional<String> maker = Derivation.makerOf(key, timeline.present().object());
             if (exclusions.stream().anyMatch(exclusion -> exclusion.matches(timeline))) {
                 notes.add(Note.left(key, "it is excluded"));
+            } else if (timeline.isDamaged()) {
+                notes.add(damaged(key));
             } else if (!named && isGuarded(timeline)) {
                 notes.add(leftAlone(key));
             } else if (maker.isEmpty()) {
@@ -81,6 +83,10 @@ public final class UndoPlanner {
 
     /** Takes back the change from the first version of one object to the second, and keeps later ones. */
     public static Optional<Step> reverseFirstChange(Timeline timeline, Consumer<Note> notes) {
+        if (timeline.isDamaged()) {
+            notes.accept(damaged(timeline.key()));
+            return Optional.empty();
+        }
         List<ChangeAuthor> authors = new ArrayList<>();
         for (ObjectVersion version : timeline.versions()) {
             ChangeAuthor.Role role = authors.size() == 1 ? ChangeAuthor.Role.SELECTED : ChangeAuthor.Role.OTHER;
@@ -110,6 +116,10 @@ public final class UndoPlanner {
         return TroupeState.contains(timeline.key())
                 || (TroupeState.isJoinToken(timeline.key())
                         && !timeline.present().exists());
+    }
+
+    private static Note damaged(ResourceKey key) {
+        return Note.lost(key, "one of its stored versions cannot be read");
     }
 
     private static Note leftAlone(ResourceKey key) {

@@ -1,9 +1,12 @@
 package dev.troupe.protocol.feed;
 
+import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,26 @@ public interface ChangeFeed {
 
     /** Returns the object in this node's view. */
     Optional<StoredObject> find(ResourceKey key);
+
+    /**
+     * Returns the object in this node's view, for a caller that is to learn whether it exists.
+     *
+     * @throws ApiException 404 if it does not exist, 500 if it cannot be read
+     */
+    default StoredObject require(ResourceKey key) {
+        if (unreadable().contains(key)) {
+            throw UnreadableObjects.refusal(key);
+        }
+        return find(key).orElseThrow(() -> ApiException.notFound(key));
+    }
+
+    /**
+     * Returns the objects that exist, but whose last row cannot be decoded. The view keeps an earlier version of such an
+     * object if it has one, and otherwise lacks it.
+     */
+    default Set<ResourceKey> unreadable() {
+        return Set.of();
+    }
 
     /** Returns the matching objects in key order, and the revision of this state. */
     Listing list(FeedFilter filter);
@@ -52,7 +75,7 @@ public interface ChangeFeed {
      *
      * @param fromRevision the last revision that the subscriber knows. With 0, it first gets all existing objects as
      *     ADDED, then {@link Subscriber#synced}, and then the changes
-     * @throws dev.troupe.api.ApiException 410 Expired if the window does not contain this revision any more
+     * @throws ApiException 410 Expired if the window does not contain this revision any more
      */
     Subscription subscribe(FeedFilter filter, long fromRevision, Subscriber subscriber);
 

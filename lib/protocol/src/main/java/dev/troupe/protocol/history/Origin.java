@@ -144,7 +144,7 @@ public enum Origin {
 
     /** Judges a write by its content, because an account such as Argo CD's both deploys and reports status. */
     private static boolean isRoutine(JournalEntry entry) {
-        boolean program = entry.event().by().user().startsWith("system:serviceaccount:");
+        boolean program = entry.event().by().isServiceAccount();
         JsonNode patch = entry.exists() ? entry.event().mergePatch() : null;
         return switch (entry.key().resource()) {
             case Resources.EVENTS -> program || entry.exists();

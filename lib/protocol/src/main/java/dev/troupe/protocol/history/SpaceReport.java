@@ -1,6 +1,7 @@
 package dev.troupe.protocol.history;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The disk usage of the journal and the free space for it, as one control node sees them.
@@ -27,9 +28,14 @@ public record SpaceReport(
      * The disk of an embedded database. Members send it to each other, so its fields must stay.
      *
      * @param slowed the writers whose writes this node has refused in the last minute
+     * @param unreadable the paths of some objects that this node cannot read from its database
      */
-    public record Disk(String node, long freeBytes, long reserveBytes, List<String> slowed) {
+    public record Disk(String node, long freeBytes, long reserveBytes, List<String> slowed, List<String> unreadable) {
         private static final int LOW_RESERVES = 4;
+
+        public Disk {
+            unreadable = Objects.requireNonNullElse(unreadable, List.of()); // 0.5.0 does not send it
+        }
 
         /** The free bytes above the reserve, which writes may use; negative if less than the reserve is free. */
         public long spare() {

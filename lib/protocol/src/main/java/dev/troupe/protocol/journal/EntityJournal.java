@@ -1,7 +1,9 @@
 package dev.troupe.protocol.journal;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The plugins for Pekko Persistence that entities use, and what they can ask the journal beside Pekko's protocol. */
@@ -33,6 +35,11 @@ public interface EntityJournal {
      */
     default @Nullable ApiException refusal(@Nullable StoredObject before, JournalEntry entry) {
         return null;
+    }
+
+    /** The objects that exist, but whose last row this node cannot decode. */
+    default Set<ResourceKey> unreadable() {
+        return Set.of();
     }
 
     /** The failure of a write that has stored nothing, because its number does not follow the object's last one. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Timestamps;
-import dev.troupe.protocol.object.ObjectHeader;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UserInfo;
 import java.io.ByteArrayOutputStream;
@@ -79,9 +78,12 @@ public final class EntryCodec {
     /** Returns the entry without its revision. */
     public static JournalEntry decode(byte[] bytes, String version) {
         Change change = decodeChange(bytes, version);
-        int eventStart = lineEnd(bytes, 0) + 1;
-        byte[] event = Arrays.copyOfRange(bytes, eventStart, lineEnd(bytes, eventStart));
-        return new JournalEntry(change.type(), readEvent(Json.read(event)), change.object());
+        return new JournalEntry(change.type(), decodeEvent(bytes), change.object());
+    }
+
+    static ObjectEvent decodeEvent(byte[] bytes) {
+        int start = lineEnd(bytes, 0) + 1;
+        return readEvent(Json.read(Arrays.copyOfRange(bytes, start, lineEnd(bytes, start))));
     }
 
     /** Returns the object and the type of its change, without the revision. */
@@ -94,7 +96,7 @@ public final class EntryCodec {
         ResourceKey key = ResourceKey.parse(new String(bytes, 2, keyEnd - 2, StandardCharsets.UTF_8));
         byte[] body = Arrays.copyOfRange(bytes, eventEnd + 1, bytes.length);
         try {
-            return new Change(type(bytes[0]), new StoredObject(key, 0, ObjectHeader.read(body), body));
+            return new Change(type(bytes[0]), StoredObject.read(key, body));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -108,7 +110,7 @@ public final class EntryCodec {
             return null;
         }
         int end = value;
-        while (bytes[end] != '"') {
+        while (end < bytes.length && bytes[end] != '"') {
             end++;
         }
         return new String(bytes, value, end - value, StandardCharsets.UTF_8);
@@ -118,7 +120,11 @@ public final class EntryCodec {
     public static String user(byte[] begin) {
         String text = new String(begin, StandardCharsets.UTF_8);
         Matcher user = USER.matcher(text);
-        return user.find() ? Json.read(user.group(1)).asText() : "";
+        try {
+            return user.find() ? Json.read(user.group(1)).asText() : "";
+        } catch (UncheckedIOException damaged) {
+            return "";
+        }
     }
 
     private static void writeEvent(JournalEntry entry, ByteArrayOutputStream target) throws IOException {

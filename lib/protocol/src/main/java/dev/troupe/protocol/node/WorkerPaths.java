@@ -37,6 +37,9 @@ public final class WorkerPaths {
     /** Line in the feed: all existing objects have been sent. */
     public static final String SYNCED_LINE = "SYNCED";
 
+    /** Field of {@code SYNCED} and {@code HEAD}: the paths of the objects that exist, but cannot be read. It is absent if there are none. */
+    public static final String UNREADABLE = "unreadable";
+
     /** Line in the feed: all changes up to this revision have been sent. */
     public static final String HEAD_LINE = "HEAD";
 

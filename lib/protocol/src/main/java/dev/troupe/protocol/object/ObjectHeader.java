@@ -52,7 +52,7 @@ public record ObjectHeader(
      * @throws IOException if the text is no JSON object
      */
     public static ObjectHeader read(byte[] json) throws IOException {
-        try (JsonParser in = Json.mapper().createParser(json)) {
+        try (JsonParser in = Json.byteParser(json)) {
             ObjectNode found = Json.object();
             in.nextToken();
             while (in.nextToken() == JsonToken.FIELD_NAME) {
@@ -65,6 +65,9 @@ public record ObjectHeader(
                 } else {
                     in.skipChildren();
                 }
+            }
+            if (in.nextToken() != null) {
+                throw new IOException("text follows the object");
             }
             return of(found);
         }

@@ -10,6 +10,7 @@ import dev.troupe.api.schema.TextGaps;
 import dev.troupe.api.view.NodeView;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.PodView;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -76,6 +77,20 @@ public record StoredObject(
         byte[] body = Json.write(ordered);
         ParsedBodies.keep(body, Json.asParsed(ordered));
         return new StoredObject(key, 0, ObjectHeader.of(ordered), body);
+    }
+
+    /**
+     * Takes the body of an object that {@link #of} has made.
+     *
+     * @throws IOException if the text is not such a body
+     */
+    public static StoredObject read(ResourceKey key, byte[] body) throws IOException {
+        StoredObject object = new StoredObject(key, 0, ObjectHeader.read(body), body);
+        int length = Math.min(body.length, API_VERSION.length);
+        if (!Arrays.equals(body, 0, length, API_VERSION, 0, API_VERSION.length) || object.findMetadata() < 0) {
+            throw new IOException("the text of " + key + " lacks its type or its metadata");
+        }
+        return object;
     }
 
     /** Returns the same object with its revision after the commit. */
@@ -257,6 +272,15 @@ public record StoredObject(
     }
 
     private int metadataStart() {
+        int start = findMetadata();
+        if (start < 0) {
+            throw new IllegalStateException("no metadata in " + key);
+        }
+        return start;
+    }
+
+    /** The index after the opening brace of the metadata; negative if there is none. */
+    private int findMetadata() {
         // "apiVersion" and "kind" contain no quotes or braces, so the first match is the object's own metadata.
         outer:
         for (int i = 0; i <= body.length - METADATA.length; i++) {
@@ -267,7 +291,7 @@ public record StoredObject(
             }
             return i + METADATA.length;
         }
-        throw new IllegalStateException("no metadata in " + key);
+        return -1;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.troupe.protocol.object;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,5 +56,11 @@ public record UserInfo(String user, List<String> groups, String uid, Map<String,
     /** Returns the user for a part of Troupe that has all rights, such as the API server for its own writes. */
     public static UserInfo system(String part) {
         return new UserInfo("system:troupe:" + part, List.of(MASTERS));
+    }
+
+    /** Whether this is a program in a pod, or one of Troupe's controllers. */
+    @JsonIgnore
+    public boolean isServiceAccount() {
+        return user.startsWith("system:serviceaccount:");
     }
 }
