@@ -38,7 +38,7 @@ record Restic(BackupTarget place, String directory, BackupKey key, Optional<Path
      * them, it has a quarter of their weight.
      */
     private static final String PRIORITY = """
-            low='systemd-run --scope --quiet --collect --slice=-.slice -p CPUWeight=25 -p IOWeight=25'
+            low='systemd-run --scope --quiet --collect --slice=-.slice -p CPUWeight=25 -p IOWeight=25 -p MemorySwapMax=0'
             [[ -w /run/systemd/system && $(type -P restic) ]] && $low true || low='nice -n 5 ionice -t -c 2 -n 7'
             """;
 

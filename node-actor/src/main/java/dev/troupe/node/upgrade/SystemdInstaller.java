@@ -67,6 +67,7 @@ public final class SystemdInstaller implements Installer {
                 Restart=on-failure
                 RestartSec=5
                 OOMScoreAdjust=-900
+                MemorySwapMax=0
 
                 [Install]
                 WantedBy=multi-user.target
