@@ -43,6 +43,7 @@ final class LocalVolumeStore {
     private final VolumeImages files;
     private final VolumeGrowth growth;
     private final WriteProtection protection;
+    private final ContentOrigins origins;
     private final VolumeLocks locks = new VolumeLocks();
 
     /** @param state the agent's state directory */
@@ -59,6 +60,11 @@ final class LocalVolumeStore {
         this.files = host.images();
         this.growth = new VolumeGrowth(files, imageDirectory, clock);
         this.protection = new WriteProtection(files, mounts, pool);
+        this.origins = new ContentOrigins(policies, this::content, clock);
+    }
+
+    ContentOrigins origins() {
+        return origins;
     }
 
     WriteProtection protection() {
@@ -120,7 +126,8 @@ final class LocalVolumeStore {
     /** The first pod creates the volume. One that cannot grow is opened with its old size. */
     Opened open(VolumeSpec.LocalVolume volume) throws IOException {
         String name = volume.volume();
-        try (Held _ = hold(name)) {
+        try (Held _ = hold(name);
+                Held _ = origins.keep(name)) {
             handovers().forget(name);
             setPolicy(name, volume.policy());
             Path image = hasFile(volume) ? image(volume) : directories.resolve(name);
@@ -331,6 +338,7 @@ final class LocalVolumeStore {
             growth.forget(images.find(name));
             images.delete(name);
             Files.deleteIfExists(poolMark(name));
+            origins.forget(name);
             handovers().forget(name);
             Files.deleteIfExists(policies.resolve(name));
         }
@@ -352,6 +360,7 @@ final class LocalVolumeStore {
             } catch (DirectoryNotEmptyException hasContent) {
                 return false;
             }
+            origins.forget(name);
             handovers().forget(name);
             Files.deleteIfExists(policies.resolve(name));
         }

@@ -12,6 +12,7 @@ import dev.troupe.storage.port.HostStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -68,6 +69,20 @@ public final class VolumeContents {
                 .flatMap(volume -> CopyRefusal.of(copy, volume, hostname, isUsed));
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
+        }
+        if (copy.purpose() == VolumeCopy.Purpose.STANDBY) {
+            requireSameContent(copy);
+        }
+    }
+
+    /** A standby copy may be newer than files that somebody has put back. */
+    private void requireSameContent(VolumeCopy standby) throws IOException {
+        try (CopyPrograms.Hold _ = hold(standby.sourceVolume())) {
+            require(standby.sourceVolume(), standby.form());
+            Instant origin = store.origins().origin(standby.sourceVolume());
+            if (standby.contentTime().filter(origin::isAfter).isPresent()) {
+                throw new IOException(CopyRefusal.REPLACED_BY_HAND);
+            }
         }
     }
 
@@ -131,7 +146,9 @@ public final class VolumeContents {
     public void install(VolumeCopy copy, Path file) throws IOException {
         String volume = copy.volume();
         boolean isDirectory = copy.form() == VolumeForm.DIRECTORY;
-        try (CopyPrograms.Hold _ = hold(volume)) {
+        boolean replaces = copy.purpose() == VolumeCopy.Purpose.REVERT;
+        try (CopyPrograms.Hold _ = hold(volume);
+                VolumeLocks.Held _ = replaces ? store.origins().keep(volume) : () -> {}) {
             if (copy.purpose() != VolumeCopy.Purpose.NEW || objects.volume(volume) != null) {
                 requireClosed(volume, copy.form());
             }
@@ -140,7 +157,6 @@ public final class VolumeContents {
                     ? unpack(file, volume)
                     : store.images().stage(file, volume, copy.isPooled() || isPooled(volume));
             Path old = find(volume, copy.form()).orElse(null);
-            boolean replaces = copy.purpose() == VolumeCopy.Purpose.REVERT;
             String aside = volume + "-" + TIME.format(objects.clock().instant());
             // Only a file can be replaced at one instant.
             if (old != null && (isDirectory || !(replaces || Files.isSameFile(old, draft)))) {
@@ -153,6 +169,9 @@ public final class VolumeContents {
             }
             if (replaces && isDirectory) {
                 FileTrees.delete(directories.resolve(aside));
+            }
+            if (!replaces) {
+                store.origins().arrived(volume);
             }
         }
     }

@@ -42,7 +42,7 @@ record WritableVolumes(LocalVolumeStore store, VolumeUsers users, VolumeLookup o
         String name = volume.volume();
         if (store.images().needsOwnBlocks(name)) {
             store.release(name);
-            try {
+            try (VolumeLocks.Held _ = store.origins().keep(name)) {
                 store.images().unshare(name);
             } catch (IOException e) {
                 throw new Refusal("it needs a copy that shares no blocks for direct I/O: " + Failures.text(e));

@@ -14,6 +14,7 @@ import dev.troupe.protocol.volume.operation.LocalClaim;
 import dev.troupe.protocol.volume.operation.VolumeOperation;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Phase;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import dev.troupe.storage.copies.plan.CopyRefusal;
 import dev.troupe.storage.plan.ClaimUsers;
 import dev.troupe.storage.plan.CopyGroup;
 import dev.troupe.storage.plan.RestoreCheck;
@@ -110,6 +111,10 @@ final class Standby {
     /** Whether the volume has got other content since the copy was requested, and no snapshot has the former one. */
     private boolean mayHaveLostWrites(VolumeCopy copy) {
         if (VolumeContent.of(claim.volume().view()).equals(VolumeContent.NEW)) {
+            return true;
+        }
+        boolean awaitsUpdate = copy.contentTime().isPresent() && copy.install() == VolumeCopy.Install.NOT_YET;
+        if (awaitsUpdate && copy.message().contains(CopyRefusal.REPLACED_BY_HAND)) {
             return true;
         }
         Instant created = ObjectMetaView.of(copy.tree()).creationTimestamp();

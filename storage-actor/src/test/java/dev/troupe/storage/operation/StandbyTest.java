@@ -10,6 +10,7 @@ import dev.troupe.protocol.volume.copy.VolumeCopy;
 import dev.troupe.protocol.volume.copy.VolumeForm;
 import dev.troupe.protocol.volume.copy.VolumePolicy;
 import dev.troupe.protocol.volume.operation.VolumeOperation.Type;
+import dev.troupe.storage.copies.plan.CopyRefusal;
 import dev.troupe.storage.plan.VolumeContent;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +79,16 @@ class StandbyTest {
             cluster.annotate(cluster.nodes.volume("data").key(), VolumeContent.KEY, content);
             cluster.settle();
         }
+        assertKeptAsOrphan();
+    }
+
+    @Test
+    void outlivesFilesThatWerePutBackByHand() {
+        cluster.objects.edit(
+                VolumeCopy.key(standby.name()),
+                copy -> copy.withObject("/status").put("message", "node n1: " + CopyRefusal.REPLACED_BY_HAND));
+        cluster.decide();
+        cluster.settle();
         assertKeptAsOrphan();
     }
 

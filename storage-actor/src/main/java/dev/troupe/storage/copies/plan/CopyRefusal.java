@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /** Decides on the source node whether a volume may be read for a VolumeCopy. */
 public final class CopyRefusal {
+    /** Why a standby copy is not updated. The control plane finds this text in the copy's message, and keeps the copy as an orphan. */
+    public static final String REPLACED_BY_HAND = "the volume's files were replaced after this copy was made";
+
     private CopyRefusal() {}
 
     /**
