@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The encrypted backups of one cluster in a backup target. Other clusters have other directories there. */
 public final class Archive implements AutoCloseable {
     private static final String AUTHORITIES = "ca";
+    private static final String AHEAD = "ahead/";
     private static final List<String> KINDS = List.of(BackupFile.FULL, BackupFile.CHANGES, BackupFile.CLUSTER);
 
     private final BackupTarget place;
@@ -161,8 +162,30 @@ public final class Archive implements AutoCloseable {
         });
     }
 
+    /** Adds a file of another archive, encrypted with this one's key. */
+    void copy(Spool spool, String path, Archive source) throws IOException {
+        put(spool, out -> {
+            source.read(path, out);
+            return Optional.of(path);
+        });
+    }
+
     List<String> names(String subdirectory) throws IOException {
         return store.list(directory + subdirectory, "");
+    }
+
+    /** As {@link #names}, without the files that are being written. */
+    List<String> finishedNames(String subdirectory) throws IOException {
+        return names(subdirectory).stream()
+                .filter(name -> !name.endsWith(".partial"))
+                .toList();
+    }
+
+    /** Deletes all files of this key. */
+    void deleteAll() throws IOException {
+        volumes().deleteSnapshots();
+        store.deleteTree(AHEAD + key.cluster());
+        store.deleteTree(key.cluster());
     }
 
     void delete(String path) throws IOException {
@@ -295,7 +318,7 @@ public final class Archive implements AutoCloseable {
         for (String kind : KINDS) {
             for (String name : store.list(directory + kind, BackupFile.before(from))) {
                 if (name.endsWith(".age")) {
-                    store.move(directory + kind + '/' + name, "ahead/" + directory + kind + '/' + name);
+                    store.move(directory + kind + '/' + name, AHEAD + directory + kind + '/' + name);
                 }
             }
         }

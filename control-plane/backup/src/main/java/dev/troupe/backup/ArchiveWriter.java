@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps an archive current: with full backups when they are due, and with the changes between them. One thread may do each. */
 public final class ArchiveWriter {
     /** How far the clocks of two control nodes may differ without a needless full backup. */
-    private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
+    static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
     /** How often the shipped files are listed; a day can have twenty thousand. */
     private static final Duration CHECK_EVERY = Duration.ofMinutes(5);
@@ -58,6 +58,7 @@ public final class ArchiveWriter {
     private volatile long shipped;
 
     private volatile Instant expired = Instant.EPOCH;
+    private volatile Instant keptFrom = Instant.EPOCH;
 
     /** The archive is another journal's, or may be. */
     private volatile boolean refused = true;
@@ -161,9 +162,15 @@ public final class ArchiveWriter {
                 newestSeen = new Sighting(fulls.getLast().time(), nanos.getAsLong());
             }
             Duration witnessed = Duration.ofNanos(nanos.getAsLong() - newestSeen.nanos());
-            archive.expire(Expiry.keepFrom(fulls, now, witnessed, settings));
+            keptFrom = Expiry.keepFrom(fulls, now, witnessed, settings);
+            archive.expire(keptFrom);
             expired = now;
         }
+    }
+
+    /** The start of the retention period, as of the last expiry. */
+    Instant keptFrom() {
+        return keptFrom;
     }
 
     /** Also holds while the clock is set back a little, but not if it is set back far. */

@@ -10,6 +10,7 @@ import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import dev.troupe.api.Failures;
 import dev.troupe.api.codec.TextFile;
+import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.encryption.KeyEncryptionKey;
 import dev.troupe.pki.CaFiles;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** The key of a cluster's backups: an identity of the program age, which can decrypt them too. */
 public final class BackupKey {
     private static final String PREFIX = "AGE-SECRET-KEY-";
+    private static final String USED = "used-backup-keys";
     private static final int ID_BYTES = 8;
     private static final int SECRET_BYTES = 32;
 
@@ -60,6 +64,27 @@ public final class BackupKey {
                 .getEncoded());
     }
 
+    /** The derived key, and those that this node has been told to {@link #remember}. */
+    static List<BackupKey> known(Path pki) throws IOException {
+        List<BackupKey> keys = new ArrayList<>(List.of(derived(pki)));
+        if (Files.isDirectory(pki.resolve(USED))) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(pki.resolve(USED), "*.key")) {
+                for (Path file : files) {
+                    keys.add(read(file));
+                }
+            }
+        }
+        return keys;
+    }
+
+    /** Keeps this key beside the CA, so that the node finds its backups when it has another one. */
+    void remember(Path pki) throws IOException {
+        if (known(pki).stream().map(BackupKey::cluster).noneMatch(cluster()::equals)) {
+            DurableFiles.createDirectories(pki.resolve(USED));
+            DurableFiles.write(pki.resolve(USED).resolve(cluster() + ".key"), DurableFiles.Access.PRIVATE, text());
+        }
+    }
+
     /** The {@link #cluster} of the key in use; empty if the first CA's key reveals that key. */
     public static Optional<String> independentId(Path pki) throws IOException {
         String id = ofCluster(pki).cluster();
@@ -83,8 +108,12 @@ public final class BackupKey {
 
     /** Reads what {@link #text} has given. */
     public static BackupKey read(Path file) throws IOException {
-        String line = TextFile.read(file)
-                .lines()
+        return parse(TextFile.read(file), file.toString());
+    }
+
+    /** @param file names the text in errors */
+    static BackupKey parse(String text, String file) throws IOException {
+        String line = text.lines()
                 .map(String::strip)
                 .filter(each -> each.startsWith(PREFIX))
                 .findFirst()

@@ -1,5 +1,6 @@
 package dev.troupe.backup;
 
+import dev.troupe.api.Failures;
 import dev.troupe.backup.store.BackupTarget;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.history.BackupSource;
@@ -14,6 +15,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -102,6 +105,11 @@ public final class Backups {
         return Collections.min(List.of(time, settings.interval()));
     }
 
+    /** Also holds while the clock is set back a little, but not if it is set back far. */
+    private boolean isWithin(Duration span, Instant time) {
+        return Duration.between(time, context.clock().instant()).abs().compareTo(span) < 0;
+    }
+
     /** The full backups in the place, with a warning if expired ones would stay there. */
     private final class FullBackups implements BackupTask.Attempt {
         private final Shipment shipment;
@@ -119,11 +127,10 @@ public final class Backups {
         }
 
         private void inspectIfDue() {
-            Instant now = context.clock().instant();
-            if (Duration.between(inspected, now).abs().compareTo(atMostTheInterval(INSPECT_EVERY)) < 0) {
+            if (isWithin(atMostTheInterval(INSPECT_EVERY), inspected)) {
                 return;
             }
-            inspected = now;
+            inspected = context.clock().instant();
             try {
                 warning = shipment.open().keptDeletions().orElse("");
             } catch (IOException e) {
@@ -133,7 +140,9 @@ public final class Backups {
 
         @Override
         public String warning() {
-            return warning;
+            return Stream.of(warning, shipment.formerKeysProblem)
+                    .filter(text -> !text.isEmpty())
+                    .collect(Collectors.joining("; "));
         }
     }
 
@@ -143,14 +152,22 @@ public final class Backups {
         private @Nullable ArchiveWriter writer;
         private String directory = "";
         private long reached;
+        private Instant formerKeysSeen = Instant.EPOCH;
+        private Instant deletionFailed = Instant.EPOCH;
+
+        /** Why backups with a former key stay; else empty. */
+        private String formerKeysProblem = "";
 
         Shipment(BackupTarget place) {
             this.place = place;
         }
 
         /** A new key counts at once. */
-        private synchronized ArchiveWriter open() throws IOException {
-            BackupKey key = BackupKey.ofCluster(settings.node().pki());
+        private ArchiveWriter open() throws IOException {
+            return open(BackupKey.ofCluster(settings.node().pki()));
+        }
+
+        private synchronized ArchiveWriter open(BackupKey key) {
             if (writer == null || !key.cluster().equals(directory)) {
                 writer = new ArchiveWriter(
                         new Archive(place, key), journal, spool, settings, context.clock(), System::nanoTime);
@@ -167,17 +184,52 @@ public final class Backups {
 
         /** @param required a revision that must not wait for the next full backup; 0 for none */
         Instant backUpIfDue(long required) throws IOException {
-            ArchiveWriter current = open();
+            BackupKey key = BackupKey.ofCluster(settings.node().pki());
+            ArchiveWriter current = open(key);
             Instant newest = current.backUpIfDue(context.feed().head());
             if (required > reached) {
                 current.catchUp(Math.max(required, context.feed().head()));
                 reached = required;
             }
+            expireFormerKeys(key, current);
             Optional<String> omissions = current.omissions();
             if (omissions.isPresent()) {
                 throw new BackupTask.Incomplete(omissions.get(), newest);
             }
             return newest;
+        }
+
+        /** A failure stops no backup. */
+        private void expireFormerKeys(BackupKey key, ArchiveWriter current) {
+            try {
+                key.remember(settings.node().pki());
+                if (isWithin(atMostTheInterval(INSPECT_EVERY), formerKeysSeen)) {
+                    return;
+                }
+                formerKeysSeen = context.clock().instant();
+                FormerKeys former = new FormerKeys(place, key, journal, spool, settings.node());
+                former.claim(context.feed().head());
+                if (!isWithin(settings.interval(), deletionFailed)) {
+                    Instant from = current.keptFrom();
+                    delete(former, former.expired(from), from);
+                }
+            } catch (IOException e) {
+                FAILURES.warn("look for backups with a former key in", place, e);
+            }
+        }
+
+        /** After a failure, the next attempt waits for an interval, because each may read all backups. */
+        private void delete(FormerKeys former, List<FormerKeys.Claim> expired, Instant from) {
+            try {
+                for (FormerKeys.Claim claim : expired) {
+                    former.delete(claim, from, context.clock().instant());
+                }
+                formerKeysProblem = "";
+            } catch (IOException e) {
+                FAILURES.warn("delete the backups with a former key in", place, e);
+                deletionFailed = context.clock().instant();
+                formerKeysProblem = "backups with a former key stay: " + Failures.text(e);
+            }
         }
     }
 }

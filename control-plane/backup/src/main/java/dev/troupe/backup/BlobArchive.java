@@ -113,6 +113,18 @@ public final class BlobArchive {
         }
     }
 
+    /** Copies the blobs that only the archive of a former key has, with the notes of their deletion. */
+    static void takeOver(Archive present, Archive former, Spool spool) throws IOException {
+        for (String kind : List.of(DELETED, BLOBS)) {
+            Set<String> known = Set.copyOf(present.names(kind));
+            for (String name : former.finishedNames(kind)) {
+                if (!known.contains(name)) {
+                    present.copy(spool, kind + '/' + name, former);
+                }
+            }
+        }
+    }
+
     private static String path(String name) {
         return BLOBS + '/' + name + SUFFIX;
     }

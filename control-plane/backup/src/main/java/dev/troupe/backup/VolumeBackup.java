@@ -43,11 +43,22 @@ public record VolumeBackup(
     private static final int ID_DIGITS = 8;
 
     static String tags(VolumeCopy copy, long sizeBytes, String run) {
-        String group = copy.groupName().isEmpty()
-                ? ""
-                : ",unit=" + copy.groupName().replace(',', '+') + ",unit-size=" + copy.groupSize();
-        return "volume=%s,claim=%s,form=%s,size=%s,run=%s%s"
-                .formatted(copy.volume(), copy.claim(), ApiEnumNames.of(copy.form()), sizeBytes, run, group);
+        return tags(copy.volume(), copy.claim(), copy.form(), sizeBytes, run)
+                + groupTags(copy.groupName(), copy.groupSize());
+    }
+
+    /** The tags for a copy of this backup. */
+    String tags(String newRun) {
+        return tags(volume, claim, form, sizeBytes, newRun) + groupTags(group, groupSize);
+    }
+
+    private static String tags(String volume, String claim, VolumeForm form, long sizeBytes, String run) {
+        return "volume=%s,claim=%s,form=%s,size=%s,run=%s"
+                .formatted(volume, claim, ApiEnumNames.of(form), sizeBytes, run);
+    }
+
+    private static String groupTags(String group, int size) {
+        return group.isEmpty() ? "" : ",unit=" + group.replace(',', '+') + ",unit-size=" + size;
     }
 
     /** Empty for a snapshot that Troupe has not made. */

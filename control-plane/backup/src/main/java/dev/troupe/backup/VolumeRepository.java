@@ -20,7 +20,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The repository of restic with a cluster's volumes. Reading also works in a read-only target.
@@ -76,6 +78,13 @@ public final class VolumeRepository {
 
     /** @param empty a file without content */
     void add(VolumeCopy copy, VolumeBlocks content, Instant time, Path empty) throws IOException {
+        long sizeBytes = content.length();
+        add(copy.node(), run -> VolumeBackup.tags(copy, sizeBytes, run), content, time, empty);
+    }
+
+    /** @param tags gives the snapshot's tags for the name of its run */
+    private void add(String host, UnaryOperator<String> tags, VolumeBlocks content, Instant time, Path empty)
+            throws IOException {
         String run = UUID.randomUUID().toString();
         List<String> arguments = List.of(
                 "backup",
@@ -83,9 +92,9 @@ public final class VolumeRepository {
                 "--force",
                 "--stdin",
                 "--stdin-filename=" + Restic.ARCHIVE,
-                "--host=" + copy.node(),
+                "--host=" + host,
                 "--time=" + TIME.format(time),
-                "--tag=" + VolumeBackup.tags(copy, content.length(), run));
+                "--tag=" + tags.apply(run));
         try (ResticPipe pipe = restic.start(arguments)) {
             SparseTar.write(content, pipe);
             pipe.finish();
@@ -185,6 +194,39 @@ public final class VolumeRepository {
         try (holder) {
             return restic.run(check);
         }
+    }
+
+    /** Copies the backups of a former key that the states from a time on still need, and then checks this repository. */
+    void takeOver(VolumeRepository former, Instant from, Spool spool, Instant now) throws IOException {
+        if (!exists()) {
+            create(now);
+        }
+        List<VolumeBackup> own = list();
+        List<VolumeBackup> missing = former.list().stream()
+                .filter(backup ->
+                        VolumeBackup.at(own, backup.volume(), backup.time()).isEmpty())
+                .toList();
+        List<VolumeBackup> both = Stream.concat(own.stream(), missing.stream())
+                .sorted(Comparator.comparing(VolumeBackup::time))
+                .toList();
+        List<VolumeBackup> needed = new ArrayList<>(missing);
+        needed.removeAll(VolumeBackup.expired(both, from));
+        for (VolumeBackup backup : needed) {
+            Path empty = spool.newFile();
+            try (VolumeBlocks content = former.open(backup)) {
+                add("former-key", backup::tags, content, backup.time(), empty);
+            } finally {
+                Files.delete(empty);
+            }
+        }
+        check();
+    }
+
+    /** Leaves only files that {@link #exists} does not take for a repository. It can be listed after each step. */
+    void deleteSnapshots() throws IOException {
+        store.deleteTree(confirmations);
+        store.deleteTree(directory + "/snapshots");
+        store.delete(directory + "/config");
     }
 
     /** Deletes what the states from a time on do not need. It fails during a backup, a restore or a check. */

@@ -184,6 +184,11 @@ class RepositoryCreationTest {
         }
 
         @Override
+        public void deleteTree(String directory) {
+            throw new AssertionError("the creation of a repository must not delete " + directory);
+        }
+
+        @Override
         public Optional<String> keptDeletions(String directory) {
             return Optional.empty();
         }

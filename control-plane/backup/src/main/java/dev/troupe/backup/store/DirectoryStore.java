@@ -2,6 +2,7 @@ package dev.troupe.backup.store;
 
 import dev.troupe.api.Failures;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.host.file.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -64,6 +65,11 @@ final class DirectoryStore implements Store {
     @Override
     public void delete(String name) throws IOException {
         Files.deleteIfExists(resolve(name));
+    }
+
+    @Override
+    public void deleteTree(String directory) throws IOException {
+        FileTrees.delete(resolve(directory));
     }
 
     @Override

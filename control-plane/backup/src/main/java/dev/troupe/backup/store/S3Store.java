@@ -178,6 +178,22 @@ final class S3Store implements Store {
         requestDeletion(name);
     }
 
+    @Override
+    public void deleteTree(String directory) throws IOException {
+        List<String> names = call(
+                "list",
+                () -> client
+                        .listObjectsV2Paginator(
+                                request -> request.bucket(address.bucket()).prefix(address.prefix() + directory + '/'))
+                        .contents()
+                        .stream()
+                        .map(object -> object.key().substring(address.prefix().length()))
+                        .toList());
+        for (String name : names) {
+            delete(name);
+        }
+    }
+
     private DeleteObjectResponse requestDeletion(String name) throws IOException {
         return call(
                 "delete " + name + " in",

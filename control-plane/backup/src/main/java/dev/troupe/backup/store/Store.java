@@ -30,6 +30,9 @@ public interface Store extends AutoCloseable {
     /** Does nothing if there is no such file. */
     void delete(String name) throws IOException;
 
+    /** Deletes a directory with all that is below it. Does nothing if there is none. */
+    void deleteTree(String directory) throws IOException;
+
     /** A warning with the way out, if the files that are deleted in a directory stay for ever. */
     Optional<String> keptDeletions(String directory) throws IOException;
 
