@@ -10,6 +10,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Omissions;
+import dev.troupe.service.ServiceRules;
 import dev.troupe.service.plan.ServiceSpecs;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -103,11 +104,6 @@ public final class NamesFollower extends InformerBehavior<NamesFollower.Command>
         } else {
             told.add(name);
         }
-        try {
-            dns.update(name, service == null ? null : service.tree(), own);
-            omissions.settled("Service " + name);
-        } catch (RuntimeException odd) {
-            omissions.leftOut("Service " + name, "has no names in DNS", odd);
-        }
+        ServiceRules.updateNames(dns, name, service == null ? null : service.view(), own, omissions);
     }
 }

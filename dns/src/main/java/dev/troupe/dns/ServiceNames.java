@@ -3,6 +3,7 @@ package dev.troupe.dns;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.Json;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.dns.Target.Kind;
 import dev.troupe.dns.Target.Port;
@@ -71,6 +72,7 @@ record ServiceNames(String owner, @Nullable Name alias, List<Target> clusterIps,
             String hostname = Json.text(endpoint, "hostname");
             for (JsonNode text : endpoint.path("addresses")) {
                 IpAddress.read(text.asText()).ifPresent(address -> {
+                    WorkLimit.keep(Math.max(1, ports.size())); // each port has a record for each address
                     Target target = hostname.isEmpty()
                             ? new Target(unnamed, label(address), owner, address, ports)
                             : new Target(Kind.WITH_HOSTNAME, hostname, owner, address, ports);

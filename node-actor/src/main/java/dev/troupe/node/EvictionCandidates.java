@@ -9,6 +9,7 @@ import dev.troupe.node.plan.config.PodPaths;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.eviction.EvictionRanking.Candidate;
+import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerStats;
 import dev.troupe.node.usage.ControlGroupReader;
@@ -41,7 +42,7 @@ final class EvictionCandidates {
     CompletionStage<List<Candidate>> of(String resource) {
         return of(
                 resource,
-                object -> !Pods.hasTerminalPhase(object.as(Pod.class))
+                object -> !object.asPod().status().isFinished()
                         && !object.header().terminating());
     }
 
@@ -62,7 +63,7 @@ final class EvictionCandidates {
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
         return parts.feed().list(ours).objects().stream()
                 .filter(counts)
-                .map(object -> object.as(Pod.class))
+                .flatMap(PodObject::readable)
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.pod.PodDirectories;
+import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
@@ -45,7 +46,7 @@ final class FinishedPods {
         }
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
         List<Pod> finished = parts.feed().list(ours).objects().stream()
-                .map(object -> object.as(Pod.class))
+                .flatMap(PodObject::readable)
                 .filter(Pods::hasTerminalPhase)
                 .toList();
         List<ContainerSummary> containers;

@@ -9,6 +9,7 @@ import dev.troupe.node.plan.PodShutdown;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.plan.config.SandboxPlan;
+import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerState;
 import dev.troupe.node.port.ContainerSummary;
@@ -261,11 +262,7 @@ final class NodeShutdown extends AbstractBehavior<NodeShutdown.Command> {
         Map<String, Pod> pods = new HashMap<>();
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
         for (StoredObject object : parts.feed().list(ours).objects()) {
-            try {
-                pods.put(object.header().uid(), Json.as(object.tree(), Pod.class));
-            } catch (RuntimeException e) {
-                LOG.warn("cannot read {}: {}", object, Failures.text(e));
-            }
+            PodObject.readable(object).forEach(pod -> pods.put(object.header().uid(), pod));
         }
         return pods;
     }

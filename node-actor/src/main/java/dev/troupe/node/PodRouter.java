@@ -1,6 +1,8 @@
 package dev.troupe.node;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.WorkLimit;
+import dev.troupe.controller.ObjectFailures;
 import dev.troupe.node.plan.PodWorkerState;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.node.pod.PodObject;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,7 @@ final class PodRouter {
     private final PodWorkers workers;
     private final AllocatedPods admitted;
     private final PodIndex index;
+    private final ObjectFailures failures;
 
     /** What the last listing of the runtime showed, by pod uid. */
     private final Map<String, Set<String>> lastListing = new HashMap<>();
@@ -37,6 +41,10 @@ final class PodRouter {
     private Set<String> foundAtStart;
 
     private RuntimeListing listed;
+
+    /** The pods of the feed that this agent could not read. */
+    private final Set<String> unreadable = new HashSet<>();
+
     private boolean synced;
 
     /**
@@ -55,6 +63,7 @@ final class PodRouter {
         this.admitted = admitted;
         this.index = index;
         this.listed = listing;
+        this.failures = new ObjectFailures("node-agent", dependencies.pods().events());
         this.lastListing.putAll(listing.byPod());
         this.foundAtStart = new HashSet<>(lastListing.keySet());
         this.foundAtStart.addAll(onDisk);
@@ -78,13 +87,22 @@ final class PodRouter {
         if (change.type() == Change.Type.DELETED) {
             admitted.remove(uid);
             workers.tell(uid, new PodWorker.Absent());
+            if (unreadable.remove(uid)) {
+                removeIfOrphan(uid);
+            }
             return;
         }
-        try {
-            update(uid, PodObject.of(change.object()));
-        } catch (RuntimeException e) {
-            LOG.warn("cannot read {}", change.object(), e);
+        read(change.object(), pod -> update(uid, pod));
+    }
+
+    private boolean read(StoredObject pod, Consumer<PodObject> use) {
+        boolean isRead = failures.attempt("read", pod, () -> WorkLimit.run(() -> use.accept(PodObject.of(pod))));
+        if (isRead) {
+            unreadable.remove(pod.header().uid());
+        } else {
+            unreadable.add(pod.header().uid());
         }
+        return isRead;
     }
 
     private void update(String uid, PodObject pod) {
@@ -118,9 +136,14 @@ final class PodRouter {
         }
     }
 
-    /** A pod that the control plane cannot read is no orphan. Its containers run on without a worker. */
+    /** A pod that this agent or the control plane cannot read is no orphan. Its containers run on without a worker. */
+    private boolean isUnreadable(String uid) {
+        return unreadable.contains(uid)
+                || listed.uidsOf(dependencies.unreadable().get()).contains(uid);
+    }
+
     private void removeIfOrphan(String uid) {
-        if (!workers.has(uid) && !listed.uidsOf(dependencies.unreadable().get()).contains(uid)) {
+        if (!workers.has(uid) && !isUnreadable(uid)) {
             LOG.info("removing the remains of pod {}", uid);
             spawn(uid, false).tell(new PodWorker.Absent());
         }
@@ -132,16 +155,21 @@ final class PodRouter {
      * @param podsOfNode as the API has them now
      */
     void replaceWorker(String uid, List<StoredObject> podsOfNode) {
-        Optional<PodObject> pod = podsOfNode.stream()
+        Optional<StoredObject> pod = podsOfNode.stream()
                 .filter(object -> object.header().uid().equals(uid))
-                .findFirst()
-                .map(PodObject::of);
+                .findFirst();
         if (pod.isEmpty()) {
             spawn(uid, false).tell(new PodWorker.Absent());
-        } else if (admitted.has(uid) || Pods.hasTerminalPhase(pod.get().pod())) {
-            adopt(uid, pod.get());
+        } else if (!read(pod.get(), readable -> resume(uid, readable))) {
+            workers.finished(uid); // the next change of the pod starts a worker
+        }
+    }
+
+    private void resume(String uid, PodObject pod) {
+        if (admitted.has(uid) || Pods.hasTerminalPhase(pod.pod())) {
+            adopt(uid, pod);
         } else {
-            admit(uid, pod.get(), false);
+            admit(uid, pod, false);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.troupe.node;
 
 import dev.troupe.api.Failures;
 import dev.troupe.api.Resources;
-import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.eviction.EvictionRanking;
 import dev.troupe.node.plan.eviction.EvictionRanking.Candidate;
 import dev.troupe.node.plan.eviction.EvictionRanking.Shortage;
@@ -11,7 +10,6 @@ import dev.troupe.node.plan.eviction.EvictionRanking.Victim;
 import dev.troupe.node.pod.EvictionMetrics;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.time.BackOff;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -112,7 +110,8 @@ final class PressureEviction extends AbstractBehavior<PressureEviction.Command> 
         FeedFilter ours = FeedFilter.of(Resources.PODS).onNode(parts.settings().name());
         return parts.volumes().mountedPods().contains(uid)
                 || parts.feed().list(ours).objects().stream()
-                        .anyMatch(pod -> pod.header().uid().equals(uid) && !Pods.hasTerminalPhase(pod.as(Pod.class)));
+                        .anyMatch(pod -> pod.header().uid().equals(uid)
+                                && !pod.asPod().status().isFinished());
     }
 
     private void measure(Shortage shortage) {

@@ -1,7 +1,9 @@
 package dev.troupe.scheduler;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.controller.InformerBehavior;
+import dev.troupe.controller.LimitedWork;
 import dev.troupe.controller.ObjectWriter;
 import dev.troupe.placement.ClusterEvent;
 import dev.troupe.placement.FitError;
@@ -18,6 +20,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.volume.binding.Claim;
 import java.time.Duration;
@@ -41,6 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+    private static final FailureLog FAILURES = new FailureLog(LOG, "scheduler");
 
     /** The number of attempts before other messages are processed. */
     private static final int CYCLES_AT_ONCE = 32;
@@ -61,6 +65,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private final SchedulingCycle cycle;
     private final SchedulerMetrics metrics;
     private final DeviceBinder devices;
+    private final LimitedWork limited;
 
     private boolean synced;
     private boolean continuing;
@@ -107,13 +112,14 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     }
 
     private Scheduler(ActorContext<Command> actor, SchedulerSettings settings, Controller.Context context) {
-        super(actor, Command.class);
+        super(actor, Command.class, context.events());
         this.settings = settings;
         this.feed = context.feed();
         this.events = context.events();
         this.clock = context.clock();
         this.writer = new PodWriter(settings.name(), context.objects(), events, clock);
         this.view = new SchedulerView(settings, clock);
+        this.limited = new LimitedWork(feed, clock);
         this.metrics = new SchedulerMetrics(settings.name(), clock);
         this.nodes = view.nodes();
         this.nominations = view.nominations();
@@ -167,12 +173,29 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
             if (pod == null) {
                 return;
             }
-            view.moves().applyFor(pod, nodes);
-            schedule(pod);
-            view.moves().withdraw(nodes);
+            attempt(pod);
         }
         continuing = true;
         getContext().getSelf().tell(new Command.Continue());
+    }
+
+    /** A pod that makes its attempt fail or run too long stays pending, and costs the other pods nothing. */
+    private void attempt(PodInfo pod) {
+        try {
+            limited.run(pod.key(), () -> {
+                view.moves().applyFor(pod, nodes);
+                schedule(pod);
+            });
+        } catch (RuntimeException e) {
+            FAILURES.warn("schedule", pod.key(), e);
+            nominations.restore();
+            nominations.remove(pod.uid());
+            nodes.removePod(pod.uid());
+            queue.failed(pod.uid(), clock.instant());
+            writer.failed(pod, "the scheduler cannot process this pod: " + Failures.text(e));
+        } finally {
+            view.moves().withdraw(nodes);
+        }
     }
 
     private void schedule(PodInfo pod) {

@@ -84,23 +84,18 @@ final class SchedulerView {
         return queue;
     }
 
-    /** An object that cannot be parsed must not stop the others. */
     void changed(Change change) {
-        try {
-            switch (change.object().key().resource()) {
-                case Resources.NODES -> nodeChanged(change);
-                case Resources.NAMESPACES -> namespaceChanged(change);
-                case Resources.POD_DISRUPTION_BUDGETS -> budgetChanged(change);
-                case Resources.PODS -> podChanged(change);
-                case Resources.VOLUME_OPERATIONS -> areMovesStale = true;
-                case Resources.DEVICE_CLASSES,
-                        Resources.DEVICE_TAINT_RULES,
-                        Resources.RESOURCE_SLICES,
-                        Resources.RESOURCE_CLAIMS -> deviceChanged(change);
-                default -> volumeChanged(change);
-            }
-        } catch (RuntimeException e) {
-            LOG.warn("cannot parse {}, ignoring its change", change.object(), e);
+        switch (change.object().key().resource()) {
+            case Resources.NODES -> nodeChanged(change);
+            case Resources.NAMESPACES -> namespaceChanged(change);
+            case Resources.POD_DISRUPTION_BUDGETS -> budgetChanged(change);
+            case Resources.PODS -> podChanged(change);
+            case Resources.VOLUME_OPERATIONS -> areMovesStale = true;
+            case Resources.DEVICE_CLASSES,
+                    Resources.DEVICE_TAINT_RULES,
+                    Resources.RESOURCE_SLICES,
+                    Resources.RESOURCE_CLAIMS -> deviceChanged(change);
+            default -> volumeChanged(change);
         }
     }
 

@@ -135,7 +135,8 @@ public final class NftablesProxier implements HostPorts {
     }
 
     /**
-     * Updates the table for these Services and keeps it for all others; a stage that fails should be retried.
+     * Updates the table for these Services and keeps it for all others; a stage that fails should be retried. If
+     * Services have caused the failure, its cause is {@link RejectedRules}.
      *
      * @param changes the new tables by Service name, with {@link ServiceTable#EMPTY} for a deleted Service
      */
@@ -152,7 +153,12 @@ public final class NftablesProxier implements HostPorts {
             complete &= wanted.equals(policy);
             policy = wanted;
             ServiceTables.Step step = services.change(changes);
-            apply(step.script());
+            try {
+                apply(step.script());
+            } catch (IOException e) {
+                String empty = NftablesScript.full(policy, HostPortMap.EMPTY);
+                throw RejectedRules.explain(e, ruleset, services.names(), some -> empty + services.fillWith(some));
+            }
             Collection<UdpConntrackEntry> stale =
                     UdpConntrackEntry.stale(step.before().udp(), step.after().udp());
             if (!begins && !stale.isEmpty()) {

@@ -5,7 +5,9 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.node.NodeKeys;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports objects that this node's rules omit because no rule can express them: in the log, and by an event. The event
- * belongs to the Node, because a node may not record events for objects of others.
+ * belongs to the Node. Control nodes also record one for the object, which a worker may not do.
  */
 public final class Omissions {
     private static final Logger LOG = LoggerFactory.getLogger(Omissions.class);
@@ -44,13 +46,34 @@ public final class Omissions {
 
     /** Reports an omitted object whose cause is a text. */
     public void leftOut(String object, String consequence, String why) {
+        report(object, consequence, why);
+    }
+
+    /** Reports an omitted object, also by an event of its own. */
+    public void leftOut(ResourceKey key, String object, String consequence, String why) {
+        boolean isControlNode = feed.find(node)
+                .filter(own -> own.header().labels().containsKey(NodeKeys.CONTROL_LABEL))
+                .isPresent();
+        report(object, consequence, why)
+                .filter(_ -> isControlNode)
+                .ifPresent(message -> record(key, "on node " + node.name() + ", " + message));
+    }
+
+    /** Returns the message, if it is new. */
+    private Optional<String> report(String object, String consequence, String why) {
         // The reason quotes text from users, and a log message must be one line.
         String message =
                 CONTROL.matcher(object + " " + consequence + ": " + why).replaceAll(" ");
-        if (!message.equals(told.put(object, message))) {
-            LOG.warn("{}", message);
-            feed.find(node).ifPresent(own -> events.record(own, "", "Warning", REASON, message, "troupe-network"));
+        if (message.equals(told.put(object, message))) {
+            return Optional.empty();
         }
+        LOG.warn("{}", message);
+        record(node, message);
+        return Optional.of(message);
+    }
+
+    private void record(ResourceKey key, String message) {
+        feed.find(key).ifPresent(object -> events.record(object, "", "Warning", REASON, message, "troupe-network"));
     }
 
     /** Records that the object is in the rules again, or has been deleted. */

@@ -7,7 +7,6 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
-import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
@@ -17,17 +16,15 @@ import dev.troupe.protocol.network.AdditionalServiceRanges;
 import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.protocol.network.ServiceCidrs;
 import dev.troupe.protocol.time.BackOff;
+import dev.troupe.service.ServiceRules.Seen;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.loadbalancer.IngressPorts;
 import dev.troupe.service.plan.IngressAccess;
 import dev.troupe.service.plan.NodeTopology;
-import dev.troupe.service.plan.ServicePort;
 import dev.troupe.service.plan.ServiceSpecs;
-import dev.troupe.service.plan.ServiceTable;
 import dev.troupe.service.port.ServiceListener;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +56,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private final Map<String, JsonNode> serviceCidrs = new HashMap<>();
     private final Set<String> marked = new HashSet<>();
     private final IngressPorts ingressPorts = new IngressPorts();
+    private final LastGoodTables lastGood = new LastGoodTables();
+    private final ServiceRules rules;
 
     /** The Services that the node knows; survives a restart of this actor. */
     private final Set<String> told;
@@ -86,6 +85,8 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
     private record Families(Set<IpFamily> families) implements Command {}
 
     private record Apply() implements Command {}
+
+    private record RetryRejected() implements Command {}
 
     /** @param unanswered the Services whose health port could not be opened */
     private record Applied(Set<String> unanswered, @Nullable Throwable failure) implements Command {}
@@ -129,6 +130,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         this.timers = timers;
         this.loop = new HostLoop<>(context, timers, new Apply(), this::apply);
         this.told = told;
+        this.rules = new ServiceRules(parts, lastGood);
         ActorRef<Command> self = context.getSelf();
         parts.reachability().follow(ServiceProxy.class, silent -> self.tell(new Unreachable(silent)));
         parts.reachability().followMachines(others -> self.tell(new OtherNodes(others)));
@@ -173,6 +175,10 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
                 loop.request();
             }
             case Apply apply -> loop.request();
+            case RetryRejected retry -> {
+                marked.addAll(lastGood.forgetRejections());
+                loop.request();
+            }
             case Applied applied -> applied(applied.unanswered(), applied.failure());
         }
     }
@@ -199,14 +205,23 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
             timers.startSingleTimer("health", new Apply(), TakenPorts.RETRY);
         }
         if (failure == null) {
+            lastGood.applied();
             underWay.stream().filter(this::isGone).forEach(told::remove);
             loop.succeeded();
         } else {
             // The next run repeats all Services of the failed one.
             marked.addAll(underWay);
             getContext().getLog().warn("cannot apply changes of Services, retrying: {}", Failures.text(failure));
+            RejectedRules.of(failure).forEach(this::rejected);
             loop.failed();
         }
+    }
+
+    private void rejected(String service, String problem) {
+        lastGood.rejected(service, problem);
+        marked.add(service);
+        timers.startSingleTimer(new RetryRejected(), RejectedRules.RETRY);
+        loop.request();
     }
 
     private boolean isGone(String service) {
@@ -285,7 +300,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         own.addAll(parts.packets().access().own());
         IngressAccess ingresses = new IngressAccess(own, ingressPorts.of(parts.node()));
         loop.run(
-                CompletableFuture.supplyAsync(() -> tables(served, seen, ingresses, unanswered), parts.blocking())
+                CompletableFuture.supplyAsync(() -> rules.tables(served, seen, ingresses, unanswered), parts.blocking())
                         .thenCompose(tables -> parts.packets().balance(tables, ranges))
                         .thenRun(() -> rotate(seen)),
                 (done, failure) -> new Applied(unanswered, failure));
@@ -308,77 +323,7 @@ public final class ServiceProxy extends InformerBehavior<ServiceProxy.Command> {
         return ranges;
     }
 
-    /**
-     * The current state of a Service.
-     *
-     * @param service null if it was deleted
-     * @param preferred the backend that gets all connections while it is ready
-     */
-    private record Seen(
-            @Nullable JsonNode service,
-            List<JsonNode> slices,
-            NodeTopology place,
-            Set<PeerMachine> unreachable,
-            Map<String, IpAddress> machines,
-            Optional<IpAddress> preferred) {
-        List<ServicePort> ports(IpFamily family) {
-            List<ServicePort> ports =
-                    service == null ? List.of() : ServicePort.of(family, service, slices, place, unreachable);
-            return ports.stream()
-                    .map(port -> preferred.map(port::preferring).orElse(port))
-                    .toList();
-        }
-
-        String created() {
-            return service == null ? "" : ObjectMetaView.of(service).creationTimestampText();
-        }
-
-        int healthPort() {
-            return service == null || !ServiceSpecs.hasHealthPort(service)
-                    ? 0
-                    : service.at("/spec/healthCheckNodePort").asInt();
-        }
-    }
-
     private void rotate(Map<String, Seen> seen) {
         seen.forEach((name, now) -> parts.rotation().applied(name, now.slices()));
-    }
-
-    /** @param unanswered receives the Services whose health port could not be opened */
-    private Map<IpFamily, Map<String, ServiceTable>> tables(
-            Set<IpFamily> served, Map<String, Seen> seen, IngressAccess ingresses, Set<String> unanswered) {
-        Map<IpFamily, Map<String, ServiceTable>> tables = new EnumMap<>(IpFamily.class);
-        served.forEach(family -> tables.put(family, new HashMap<>()));
-        seen.forEach((name, now) -> {
-            try {
-                parts.dns().update(name, now.service(), now.slices());
-                Map<IpFamily, Integer> localBackends = new EnumMap<>(IpFamily.class);
-                List<String> withheld = new ArrayList<>();
-                tables.forEach((family, ofFamily) -> {
-                    List<ServicePort> ports = now.ports(family);
-                    withheld.addAll(parts.packets().access().withheld(ports));
-                    withheld.addAll(ingresses.withheld(ports));
-                    ofFamily.put(name, ServiceTable.of(ingresses.granted(ports), now.machines(), now.created()));
-                    if (!ports.isEmpty()) {
-                        localBackends.put(family, ServicePort.localBackends(ports));
-                    }
-                });
-                if (!parts.health().update(name, now.healthPort(), localBackends)) {
-                    unanswered.add(name);
-                }
-                if (withheld.isEmpty()) {
-                    parts.omissions().settled("Service " + name);
-                } else {
-                    String consequence = "does not get " + String.join(", ", withheld);
-                    parts.omissions().leftOut("Service " + name, consequence, "the machine needs it");
-                }
-            } catch (RuntimeException odd) {
-                // One invalid Service must not keep the others out of the rules.
-                parts.omissions().leftOut("Service " + name, "is not balanced", odd);
-                tables.values().forEach(ofFamily -> ofFamily.put(name, ServiceTable.EMPTY));
-            }
-        });
-        parts.dns().complete();
-        return tables;
     }
 }

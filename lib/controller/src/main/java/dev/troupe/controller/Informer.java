@@ -77,18 +77,12 @@ public final class Informer implements AutoCloseable {
     }
 
     /**
-     * Follows resources for an actor, in order.
+     * Follows the objects that match the filters for an actor, in order.
      *
      * @param changed converts a change to a message
      * @param complete sent once, after all existing objects
      */
-    public static <M> Informer begin(
-            ChangeFeed feed, List<String> resources, ActorRef<M> actor, Function<Change, M> changed, M complete) {
-        return beginWith(feed, resources.stream().map(FeedFilter::of).toList(), actor, changed, complete);
-    }
-
-    /** As {@link #begin}, with only the objects that match the filters. */
-    public static <M> Informer beginWith(
+    static <M> Informer begin(
             ChangeFeed feed, List<FeedFilter> filters, ActorRef<M> actor, Function<Change, M> changed, M complete) {
         AtomicInteger incomplete = new AtomicInteger(filters.size());
         Informer informer = create(feed, event -> {

@@ -1,11 +1,14 @@
 package dev.troupe.controller;
 
+import dev.troupe.protocol.controller.EventRecorder;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -17,33 +20,46 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Base class for actors that {@link Informer follow} resources. Stops the informer when the actor stops or restarts.
- * Answers {@link HealthQuery}.
+ * Answers {@link HealthQuery}. An exception at the change of an object does not restart the actor, which would meet the
+ * same object again.
  *
  * @param <C> the messages of the actor
  */
 public abstract class InformerBehavior<C> extends AbstractBehavior<C> {
     private final Class<C> commands;
+    private final ObjectFailures failures;
     private @Nullable Informer following;
 
     /** The message that follows all existing objects, until it has arrived. */
     private @Nullable C awaited;
 
+    /** A change of an object, with the actor's message for it. */
+    private record Followed(StoredObject object, Object command) {}
+
+    /** Creates an actor that reports failed changes in the log only. */
     protected InformerBehavior(ActorContext<C> context, Class<C> commands) {
+        this(context, commands, EventRecorder.NONE);
+    }
+
+    /** @param events receives a warning about each object whose change fails */
+    protected InformerBehavior(ActorContext<C> context, Class<C> commands, EventRecorder events) {
         super(context);
         this.commands = commands;
+        this.failures = new ObjectFailures(WorkQueueMetrics.nameOf(getClass()), events);
     }
 
     /** See {@link Informer#begin}; call it once, after initializing everything that {@link #on} needs. */
     protected final void follow(ChangeFeed feed, List<String> resources, Function<Change, C> changed, C complete) {
-        awaited = complete;
-        following = Informer.begin(feed, resources, getContext().getSelf(), changed, complete);
+        followWith(feed, resources.stream().map(FeedFilter::of).toList(), changed, complete);
     }
 
-    /** See {@link Informer#beginWith}; call it once, after initializing everything that {@link #on} needs. */
+    /** See {@link Informer#begin}; call it once, after initializing everything that {@link #on} needs. */
     protected final void followWith(
             ChangeFeed feed, List<FeedFilter> filters, Function<Change, C> changed, C complete) {
         awaited = complete;
-        following = Informer.beginWith(feed, filters, getContext().getSelf(), changed, complete);
+        ActorRef<Object> self = getContext().getSelf().unsafeUpcast();
+        following = Informer.begin(
+                feed, filters, self, change -> new Followed(change.object(), changed.apply(change)), complete);
     }
 
     /** See {@link Informer#follow}. Existing objects arrive as changes. Leave out no filter before the first objects are complete. */
@@ -63,7 +79,7 @@ public abstract class InformerBehavior<C> extends AbstractBehavior<C> {
     public final Receive<C> createReceive() {
         return newReceiveBuilder()
                 .onMessage(commands, this::received)
-                .onAnyMessage(this::asked)
+                .onAnyMessage(this::receivedOther)
                 .onSignal(PostStop.class, stopped -> closed())
                 .onSignal(PreRestart.class, restart -> closed())
                 .build();
@@ -77,7 +93,11 @@ public abstract class InformerBehavior<C> extends AbstractBehavior<C> {
         return this;
     }
 
-    private Behavior<C> asked(Object message) {
+    private Behavior<C> receivedOther(Object message) {
+        if (message instanceof Followed(StoredObject object, Object command)) {
+            failures.attempt("read", object, () -> on(commands.cast(command)));
+            return this;
+        }
         if (message instanceof HealthQuery query) {
             query.answer().accept(awaited == null ? Optional.empty() : HealthQuery.LOADING);
             return this;

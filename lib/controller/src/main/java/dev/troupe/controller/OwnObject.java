@@ -56,6 +56,11 @@ final class OwnObject implements Reconciler<ResourceKey> {
     }
 
     @Override
+    public boolean dependsOn(ResourceKey own, StoredObject unreadable) {
+        return self != null && self.header().uid().equals(unreadable.header().controllerUid());
+    }
+
+    @Override
     public void synced(Consumer<ResourceKey> queue) {
         queue.accept(key);
     }

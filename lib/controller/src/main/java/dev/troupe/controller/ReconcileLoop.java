@@ -1,5 +1,6 @@
 package dev.troupe.controller;
 
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.controller.Controller;
@@ -51,9 +52,17 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private final ReconcilePermits turns;
     private final Informer informer;
     private final FailureLog failures;
+    private final ObjectFailures objectFailures;
+    private final LimitedWork limited;
     private final ViewProgress view = new ViewProgress();
     /** Reconciliations whose writes are not in the view yet. */
     private final Map<K, ReconcileResult> unseen = new HashMap<>();
+
+    /** The objects whose last change the reconciler could not take. */
+    private final Map<ResourceKey, StoredObject> unreadable = new HashMap<>();
+
+    /** False while the filters for the controller's own object are unknown, so that its view may lack objects. */
+    private boolean hasFilters = true;
 
     private int running;
     private long highestUnseen;
@@ -118,6 +127,8 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         this.timers = timers;
         this.reconciler = reconciler;
         this.failures = new FailureLog(LOG, reconciler.name());
+        this.objectFailures = new ObjectFailures(reconciler.name(), context.events());
+        this.limited = new LimitedWork(context.feed(), context.clock());
         this.queue = new WorkQueue<>(reconciler.name(), BackOff.DEFAULT, context.clock());
         ActorRef<Message> me = actor.getSelf();
         this.informer = Informer.create(context.feed(), event -> me.tell(new Heard(event)));
@@ -144,10 +155,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private Behavior<Message> receive(Message message) {
         long before = view.revision();
         switch (message) {
-            case Told(StoredObject self) -> {
-                reconciler.told(self, queue::add);
-                follow();
-            }
+            case Told(StoredObject self) -> told(self);
             case Requested(Object key) -> request(key);
             case Heard(Informer.Event event) -> heard(event);
             case Written(long revision) -> written(revision);
@@ -177,6 +185,13 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         queue.add((K) key);
     }
 
+    private void told(StoredObject self) {
+        hasFilters = objectFailures.attempt("read", self, () -> {
+            reconciler.told(self, queue::add);
+            follow();
+        });
+    }
+
     private void follow() {
         view.expect(informer.follow(reconciler.watched()));
     }
@@ -193,10 +208,12 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     /** An object that cannot be parsed must not stop the others; it is processed again after its next change. */
     private void changed(Change change) {
-        try {
-            reconciler.changed(change, queue::add);
-        } catch (RuntimeException e) {
-            failures.warn("parse", change.object().key(), e);
+        StoredObject object = change.object();
+        boolean isRead = objectFailures.attempt("read", object, () -> reconciler.changed(change, queue::add));
+        if (isRead || change.type() == Change.Type.DELETED) {
+            unreadable.remove(object.key());
+        } else {
+            unreadable.put(object.key(), object);
         }
     }
 
@@ -268,7 +285,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     }
 
     private void work() {
-        if (!view.complete()) {
+        if (!hasFilters || !view.complete()) {
             return;
         }
         if (!synced) {
@@ -301,9 +318,18 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private CompletionStage<ReconcileResult> reconcile(K key) {
         try {
-            return reconciler.reconcile(key);
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+            for (StoredObject object : unreadable.values()) {
+                if (reconciler.dependsOn(key, object)) {
+                    throw new IllegalStateException("it waits until " + object.key() + " can be read");
+                }
+            }
+            // Another kind of key may stand for all objects, whose work has no limit.
+            return key instanceof ResourceKey object
+                    ? limited.call(object, () -> reconciler.reconcile(key))
+                    : reconciler.reconcile(key);
+        } catch (RuntimeException | StackOverflowError e) {
+            report(key, e);
+            return CompletableFuture.completedFuture(ReconcileResult.FAILED);
         }
     }
 
@@ -311,9 +337,20 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
     private ReconcileResult failed(K key, Throwable failure) {
         if (ObjectWriter.isExpected(failure)) {
             LOG.debug("{}: cannot reconcile {}: {}", reconciler.name(), key, Failures.text(failure));
+        } else if (Failures.cause(failure) instanceof ApiException) {
+            failures.warn("reconcile", key, failure); // controllers have their own events for refused writes
         } else {
-            failures.warn("reconcile", key, failure);
+            report(key, failure);
         }
         return ReconcileResult.FAILED;
+    }
+
+    /** Called on any thread. */
+    private void report(K key, Throwable failure) {
+        Optional<StoredObject> object =
+                key instanceof ResourceKey named ? context.feed().find(named) : Optional.empty();
+        object.ifPresentOrElse(
+                found -> objectFailures.report("reconcile", found, failure),
+                () -> failures.warn("reconcile", key, failure));
     }
 }

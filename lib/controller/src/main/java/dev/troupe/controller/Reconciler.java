@@ -44,6 +44,14 @@ public interface Reconciler<K> {
      */
     CompletionStage<ReconcileResult> reconcile(K key);
 
+    /**
+     * Returns whether the key must wait while {@link #changed} fails for an object. The view lacks that object or has an older
+     * version, so a key waits if its reconciliation would delete, free or create something because of that.
+     */
+    default boolean dependsOn(K key, StoredObject unreadable) {
+        return key.equals(unreadable.key());
+    }
+
     /** Is called when a reconciliation has ended. */
     default void reconciled(K key, ReconcileResult result, Consumer<K> queue) {}
 

@@ -8,6 +8,7 @@ import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.CertificateSources;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A pod as the API has it, parsed once.
@@ -19,6 +20,15 @@ public record PodObject(StoredObject stored, JsonNode status, Pod pod) {
     public static PodObject of(StoredObject stored) {
         ObjectNode tree = stored.tree();
         return new PodObject(stored, tree.path("status"), Json.as(tree, Pod.class));
+    }
+
+    /** Returns the pod, or nothing if it cannot be read; the agent reports that. For work on all pods that may leave one alone. */
+    public static Stream<Pod> readable(StoredObject stored) {
+        try {
+            return Stream.of(stored.as(Pod.class));
+        } catch (RuntimeException | StackOverflowError unreadable) {
+            return Stream.empty();
+        }
     }
 
     /** Whether the pod has certificates, and its addresses differ. */

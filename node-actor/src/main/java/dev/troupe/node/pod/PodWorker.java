@@ -1,6 +1,9 @@
 package dev.troupe.node.pod;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
+import dev.troupe.api.WorkLimit;
+import dev.troupe.controller.ObjectFailures;
 import dev.troupe.node.plan.DesiredPodState;
 import dev.troupe.node.plan.ObservedPodState;
 import dev.troupe.node.plan.Plan;
@@ -173,7 +176,17 @@ public final class PodWorker extends AbstractBehavior<PodWorker.Command> {
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessage(Command.class, this::on).build();
+        return newReceiveBuilder().onMessage(Command.class, this::onOrFail).build();
+    }
+
+    /** The agent replaces a worker that fails. */
+    private Behavior<Command> onOrFail(Command command) {
+        try {
+            return WorkLimit.call(() -> on(command));
+        } catch (RuntimeException e) {
+            events.warning(ObjectFailures.REASON, "node-agent cannot process this pod: " + Failures.text(e));
+            throw e;
+        }
     }
 
     private Behavior<Command> on(Command command) {

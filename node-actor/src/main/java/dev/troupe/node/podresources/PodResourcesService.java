@@ -1,6 +1,7 @@
 package dev.troupe.node.podresources;
 
 import dev.troupe.node.plan.Pods;
+import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.podresources.proto.AllocatableResourcesRequest;
 import dev.troupe.node.podresources.proto.AllocatableResourcesResponse;
 import dev.troupe.node.podresources.proto.ClaimResource;
@@ -82,7 +83,7 @@ final class PodResourcesService extends PodResourcesListerGrpc.PodResourcesListe
     }
 
     private Stream<PodResources> describe(Stream<StoredObject> objects) {
-        return objects.map(object -> object.as(Pod.class))
+        return objects.flatMap(PodObject::readable)
                 .filter(pod -> !Pods.hasTerminalPhase(pod))
                 .map(this::describe);
     }

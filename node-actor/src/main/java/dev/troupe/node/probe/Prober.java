@@ -1,6 +1,7 @@
 package dev.troupe.node.probe;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.node.plan.config.Expansion;
 import dev.troupe.node.port.ContainerRuntime;
 import dev.troupe.node.port.ExecResult;
@@ -41,7 +42,11 @@ public final class Prober {
     public CompletionStage<ProbeAnswer> probe(Probe probe, Container container, String instanceId, String podAddress) {
         Duration timeout = DurationLimits.delay(Duration.ofSeconds(ProbeState.timeoutSeconds(probe)));
         if (probe.getExec() != null) {
-            return exec(command(probe.getExec(), container), instanceId, timeout);
+            try {
+                return exec(WorkLimit.call(() -> command(probe.getExec(), container)), instanceId, timeout);
+            } catch (WorkLimit.Exceeded e) {
+                return CompletableFuture.completedFuture(new ProbeAnswer.Unknown(Failures.text(e)));
+            }
         }
         if (runtime.simulatesPorts()) {
             return CompletableFuture.completedFuture(new ProbeAnswer.Success());

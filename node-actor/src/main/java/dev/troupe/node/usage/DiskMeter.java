@@ -10,6 +10,7 @@ import dev.troupe.node.plan.Pods;
 import dev.troupe.node.plan.config.Labels;
 import dev.troupe.node.plan.config.SandboxPlan;
 import dev.troupe.node.plan.eviction.LocalStorage;
+import dev.troupe.node.pod.PodObject;
 import dev.troupe.node.pod.VolumeMetrics;
 import dev.troupe.node.port.ContainerFilter;
 import dev.troupe.node.port.ContainerRuntime;
@@ -81,7 +82,7 @@ final class DiskMeter {
         try {
             List<Pod> pods = feed.list(FeedFilter.of(Resources.PODS).onNode(settings.name())).objects().stream()
                     .filter(pod -> stats.pods().containsKey(pod.header().uid()))
-                    .map(pod -> pod.as(Pod.class))
+                    .flatMap(PodObject::readable)
                     .toList();
             ImageFileSystem images =
                     runtime.imageFileSystem().toCompletableFuture().join();

@@ -104,7 +104,7 @@ final class FeedSubscription implements ChangeFeed.Subscription {
         if (open) {
             try {
                 call.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | StackOverflowError e) {
                 LOG.error("a subscriber to {} failed", filter.resource(), e);
             }
         }

@@ -1,5 +1,6 @@
 package dev.troupe.placement;
 
+import dev.troupe.api.WorkLimit;
 import dev.troupe.api.view.ContainerPortView;
 import dev.troupe.api.view.ContainerView;
 import dev.troupe.api.view.PodSpecView;
@@ -28,6 +29,7 @@ public record HostPort(String address, String protocol, int port) {
     }
 
     public boolean conflictsWith(HostPort other) {
+        WorkLimit.spend(1);
         return port == other.port
                 && protocol.equals(other.protocol)
                 && (address.equals(other.address) || address.equals(ANY) || other.address.equals(ANY));

@@ -1,5 +1,6 @@
 package dev.troupe.placement;
 
+import dev.troupe.api.WorkLimit;
 import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.PodAffinityTermView;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ public record PodAffinityTerm(
 
     /** Whether a pod matches the term. */
     public boolean matches(PodInfo pod, Namespaces known) {
+        WorkLimit.spend(1);
         return selector != null
                 && selector.matches(pod.object().header().labels())
                 && isIn(pod.key().namespace(), known);

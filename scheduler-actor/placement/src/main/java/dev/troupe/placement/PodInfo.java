@@ -2,6 +2,7 @@ package dev.troupe.placement;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.api.select.NodeSelectorTerm;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
@@ -167,6 +168,7 @@ public record PodInfo(
 
     /** Whether one of its tolerations matches the taint. */
     public boolean tolerates(Taint taint) {
+        WorkLimit.spend(tolerations.size());
         for (int i = 0; i < tolerations.size(); i++) {
             if (tolerations.get(i).tolerates(taint)) {
                 return true;

@@ -3,6 +3,7 @@ package dev.troupe.service.adapter;
 import dev.troupe.api.Failures;
 import dev.troupe.service.port.PacketFilter;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,5 +42,10 @@ public final class BridgedRuleset implements PacketFilter {
             }
         }
         next.apply(script);
+    }
+
+    @Override
+    public Optional<String> check(String script) {
+        return next.check(script);
     }
 }

@@ -4,6 +4,7 @@ import dev.troupe.host.network.Nftables;
 import dev.troupe.service.port.PacketFilter;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,5 +27,10 @@ public final class NftCommand implements PacketFilter {
     @Override
     public void apply(String script) throws IOException {
         nftables.apply(script);
+    }
+
+    @Override
+    public Optional<String> check(String script) {
+        return nftables.check(script);
     }
 }

@@ -166,6 +166,12 @@ public final class ServiceAllocationRepairer implements Reconciler<ResourceKey> 
         return ClusterIps.of(service).stream().map(ClusterIpAllocator::key).toList();
     }
 
+    /** Any address or port that seems unused may belong to a Service that cannot be read. */
+    @Override
+    public boolean dependsOn(ResourceKey key, StoredObject unreadable) {
+        return key.equals(unreadable.key()) || unreadable.key().resource().equals(Resources.SERVICES);
+    }
+
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         return key.resource().equals(Resources.SERVICES) ? freePorts(key) : address(key);

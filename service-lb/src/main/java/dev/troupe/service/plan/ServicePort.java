@@ -6,6 +6,7 @@ import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
 import dev.troupe.api.OldAnnotations;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.protocol.network.PeerMachine;
 import dev.troupe.protocol.network.ReachableEndpoints;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ public record ServicePort(
         List<Backend> backends) {
 
     private static final int HIGHEST_PORT = 65_535;
+    /** Each endpoint is parsed and sorted once for each port. */
+    private static final int STEPS_PER_BACKEND = 200;
 
     /**
      * @param address of a pod
@@ -200,6 +203,8 @@ public record ServicePort(
                 .flatMap(entry -> IpAddress.read(Json.text(entry, "ip")).stream())
                 .flatMap(place::destinations)
                 .distinct();
+        WorkLimit.keep(spec.path("externalIPs").size()
+                + spec.path("loadBalancerSourceRanges").size());
         Outside outside = new Outside(
                 ServiceSpecs.hasNodePorts(service) ? port.path("nodePort").asInt() : 0,
                 Json.text(spec, "externalTrafficPolicy").equals("Local"),
@@ -257,6 +262,7 @@ public record ServicePort(
             for (JsonNode endpoint : slice.path("endpoints")) {
                 Optional<IpAddress> address =
                         read(family, endpoint.path("addresses").path(0).asText());
+                WorkLimit.spend(STEPS_PER_BACKEND);
                 if (address.isEmpty()) {
                     continue;
                 }
@@ -277,6 +283,7 @@ public record ServicePort(
     }
 
     private static int target(JsonNode port, JsonNode slice) {
+        WorkLimit.spend(slice.path("ports").size());
         for (JsonNode candidate : slice.path("ports")) {
             if (Json.text(candidate, "name").equals(Json.text(port, "name"))
                     && Json.text(candidate, "protocol").equals(Json.text(port, "protocol"))) {

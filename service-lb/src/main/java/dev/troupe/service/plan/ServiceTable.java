@@ -3,6 +3,7 @@ package dev.troupe.service.plan;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.service.plan.ServicePort.Backend;
 import dev.troupe.service.plan.ServicePort.Outside;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,8 @@ public record ServiceTable(
     private static final String GOTO = "goto ";
     private static final String MARKING = "meta mark set meta mark or " + MARK;
     private static final int ID_BYTES = 10;
+    /** With session affinity, a backend has a set, a chain and three rules. */
+    private static final int ENTRIES_PER_STICKY_BACKEND = 10;
 
     private ServiceTable() {
         this(
@@ -218,6 +221,7 @@ public record ServiceTable(
         for (IpAddress address : outside.balancers()) {
             String chain = fromOutside(port, id, address);
             if (!outside.sources().isEmpty()) {
+                WorkLimit.spend(outside.sources().size());
                 List<String> allowed = new ArrayList<>();
                 for (IpNetwork source : outside.sources()) {
                     if (IpFamily.of(source) == port.family()) {
@@ -270,6 +274,7 @@ public record ServiceTable(
     }
 
     private static void list(Map<String, String> into, String key, List<Backend> backends) {
+        WorkLimit.keep(backends.size());
         for (int i = 0; i < backends.size(); i++) {
             into.put(
                     key + " . " + i,
@@ -299,6 +304,7 @@ public record ServiceTable(
     }
 
     private static String anyOf(ServicePort port, List<Backend> backends) {
+        WorkLimit.keep(backends.size());
         List<String> choices = new ArrayList<>();
         for (Backend backend : backends) {
             choices.add(choices.size() + " : " + backend.address() + " . " + backend.port());
@@ -308,6 +314,7 @@ public record ServiceTable(
 
     /** A Service's own chain with session affinity. */
     private String sticky(String name, ServicePort port, String id, boolean marked, List<Backend> backends) {
+        WorkLimit.keep((long) ENTRIES_PER_STICKY_BACKEND * backends.size());
         List<String> rules = new ArrayList<>();
         List<String> first = new ArrayList<>();
         if (marked) {

@@ -68,6 +68,18 @@ public final class ServiceTables {
                 .collect(Collectors.joining());
     }
 
+    /** The names of the Services that have content. */
+    public List<String> names() {
+        return List.copyOf(wanted.keySet());
+    }
+
+    /** The script that fills a table without Services with these only. It changes nothing here. */
+    public String fillWith(List<String> services) {
+        ServiceTable some = effective(Set.copyOf(services));
+        return some.choices().stream().map(chain -> chain.script(family)).collect(Collectors.joining())
+                + script.delta(ServiceTable.EMPTY, some);
+    }
+
     /** The script that fills a table without Services. */
     public String fill() {
         made.clear();

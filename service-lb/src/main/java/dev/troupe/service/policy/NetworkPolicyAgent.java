@@ -3,6 +3,7 @@ package dev.troupe.service.policy;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.controller.HostLoop;
 import dev.troupe.controller.InformerBehavior;
 import dev.troupe.protocol.feed.Change;
@@ -11,6 +12,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Omissions;
+import dev.troupe.service.RejectedRules;
 import dev.troupe.service.policy.plan.Policy;
 import dev.troupe.service.policy.plan.PolicyPlan;
 import dev.troupe.service.policy.plan.PolicyPod;
@@ -41,6 +43,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             List.of(Resources.NETWORK_POLICIES, Resources.NAMESPACES, Resources.PODS);
 
     private final Parts parts;
+    private final TimerScheduler<Command> timers;
     private final HostLoop<Command> loop;
     private final PolicyPlan plan;
 
@@ -49,6 +52,9 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
 
     /** Addresses by the uids of this node's pods, as the runtime has reported them. */
     private final Map<String, List<String>> admitted = new HashMap<>();
+
+    /** The policies that allow nothing because nft has rejected their rules. */
+    private final Map<ResourceKey, Policy> rejected = new HashMap<>();
 
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private boolean isVerificationDue;
@@ -67,8 +73,12 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
 
     private record Apply() implements Command {}
 
+    private record RetryRejected() implements Command {}
+
+    /** @param policies those in the transaction, by {@code namespace/name} */
     private record Applied(
             List<CompletableFuture<Void>> admitted,
+            Map<String, Policy> policies,
             @Nullable Throwable failure) implements Command {}
 
     /**
@@ -100,6 +110,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
     private NetworkPolicyAgent(ActorContext<Command> context, TimerScheduler<Command> timers, Parts parts) {
         super(context, Command.class);
         this.parts = parts;
+        this.timers = timers;
         this.loop = new HostLoop<>(context, timers, new Apply(), this::apply);
         this.plan = new PolicyPlan(parts.bridge(), parts.dnsAddress());
         parts.gate().attend(context.getSelf());
@@ -127,6 +138,11 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
                 loop.poll();
             }
             case Apply apply -> loop.request();
+            case RetryRejected retry -> {
+                rejected.values().forEach(plan::policy);
+                rejected.clear();
+                loop.request();
+            }
             case Applied applied -> applied(applied);
         }
     }
@@ -137,8 +153,9 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         boolean gone = change.type() == Change.Type.DELETED;
         switch (key.resource()) {
             case Resources.NETWORK_POLICIES -> {
+                rejected.remove(key);
                 if (gone) {
-                    parts.omissions().settled(title(object));
+                    parts.omissions().settled(title(object.key()));
                     plan.policyGone(key);
                 } else {
                     plan.policy(policy(object));
@@ -151,7 +168,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
                     return;
                 }
                 if (gone) {
-                    parts.omissions().settled(title(object));
+                    parts.omissions().settled(title(object.key()));
                     revisions.remove(key);
                     admitted.remove(object.header().uid());
                     plan.podGone(key);
@@ -162,34 +179,37 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         }
     }
 
-    private static String title(StoredObject object) {
-        ResourceKey key = object.key();
+    private static String title(ResourceKey key) {
         return (key.resource().equals(Resources.PODS) ? "Pod " : "NetworkPolicy ") + key.namespace() + "/" + key.name();
     }
 
     /** An unreadable policy must not open the pods that it selects. */
     private Policy policy(StoredObject object) {
         try {
-            Policy policy = Policy.of(object.key(), object.tree());
-            parts.omissions().settled(title(object));
+            Policy policy = WorkLimit.call(() -> Policy.of(object.key(), object.view()));
+            // The plan must not meet a policy that fails, because it would be left half changed.
+            WorkLimit.run(() -> PolicyPlan.trial(List.of(policy)));
+            parts.omissions().settled(title(object.key()));
             return policy;
-        } catch (IllegalArgumentException odd) {
-            parts.omissions().leftOut(title(object), "allows nothing", odd);
-            return Policy.closed(object.key(), object.tree());
+        } catch (RuntimeException odd) {
+            parts.omissions().leftOut(object.key(), title(object.key()), "allows nothing", Failures.text(odd));
+            return Policy.closed(object.key(), object.view());
         }
     }
 
-    private void seen(StoredObject pod) {
+    /** Returns whether the pod could be read. If not, it keeps its place in the rules, without which no policy would hold for it. */
+    private boolean seen(StoredObject pod) {
         revisions.put(pod.key(), pod.revision());
         Optional<PolicyPod> read;
         try {
             read = PolicyPod.of(
                     pod, parts.node(), admitted.getOrDefault(pod.header().uid(), List.of()));
-        } catch (IllegalArgumentException odd) {
-            parts.omissions().leftOut(title(pod), "is missing from the rules", odd);
-            read = Optional.empty();
+        } catch (RuntimeException odd) {
+            parts.omissions().leftOut(pod.key(), title(pod.key()), "is not updated in the rules", Failures.text(odd));
+            return false;
         }
         read.ifPresentOrElse(plan::pod, () -> plan.podGone(pod.key()));
+        return true;
     }
 
     /** The pod is read directly, since its node may know it a moment before this agent does. */
@@ -205,8 +225,9 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             return;
         }
         admitted.put(admit.uid(), admit.addresses());
-        if (pod != null && pod.revision() >= revisions.getOrDefault(pod.key(), 0L)) {
-            seen(pod);
+        if (pod != null && pod.revision() >= revisions.getOrDefault(pod.key(), 0L) && !seen(pod)) {
+            admit.done().completeExceptionally(new IllegalStateException("the network policies cannot take this pod"));
+            return;
         }
         waiting.add(admit.done());
     }
@@ -229,16 +250,21 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
             included.forEach(done -> done.complete(null));
             return;
         }
+        Map<String, Policy> policies = plan.inForce();
         loop.run(
-                CompletableFuture.runAsync(() -> run(script), parts.blocking()),
-                (done, failure) -> new Applied(included, failure));
+                CompletableFuture.runAsync(() -> run(script, policies), parts.blocking()),
+                (done, failure) -> new Applied(included, policies, failure));
     }
 
-    private void run(String script) {
+    private void run(String script, Map<String, Policy> policies) {
         try {
             parts.ruleset().apply(script);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException(RejectedRules.explain(
+                    e,
+                    parts.ruleset(),
+                    List.copyOf(policies.keySet()),
+                    some -> PolicyPlan.trial(some.stream().map(policies::get).toList())));
         }
     }
 
@@ -252,6 +278,21 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         getContext().getLog().warn("cannot apply network policies, retrying: {}", Failures.text(failure));
         plan.table().lost();
         waiting.addAll(applied.admitted());
+        Map<String, Policy> present = plan.inForce();
+        RejectedRules.of(failure).forEach((name, problem) -> {
+            if (present.get(name) instanceof Policy policy
+                    && policy.equals(applied.policies().get(name))) {
+                close(policy, problem);
+            }
+        });
         loop.backOff();
+    }
+
+    /** Its former rules are no substitute: they may allow what the policy now forbids. */
+    private void close(Policy policy, String problem) {
+        parts.omissions().leftOut(policy.key(), title(policy.key()), "allows nothing", problem);
+        plan.policy(policy.closed());
+        rejected.put(policy.key(), policy);
+        timers.startSingleTimer(new RetryRejected(), RejectedRules.RETRY);
     }
 }

@@ -192,6 +192,22 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
                 .forEach(claim -> queue.accept(claim.object().key()));
     }
 
+    /** Without its claim a volume would be reclaimed, and without its volume a claim would be lost. */
+    @Override
+    public boolean dependsOn(ResourceKey key, StoredObject unreadable) {
+        ResourceKey other = unreadable.key();
+        if (key.resource().equals(Resources.PERSISTENT_VOLUMES)
+                && volumes.get(key.name()) instanceof Volume volume
+                && volume.claim() instanceof Volume.ClaimReference reference) {
+            return key.equals(other)
+                    || reference.uid().equals(unreadable.header().uid());
+        }
+        return key.equals(other)
+                || (claims.get(key) instanceof Claim claim
+                        && other.resource().equals(Resources.PERSISTENT_VOLUMES)
+                        && claim.volumeName().equals(other.name()));
+    }
+
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         if (key.resource().equals(Resources.PERSISTENT_VOLUMES)) {

@@ -108,6 +108,14 @@ public final class VolumeProtection implements Reconciler<ResourceKey> {
         return claims;
     }
 
+    /** A pod whose claims are unknown may use any of its namespace. */
+    @Override
+    public boolean dependsOn(ResourceKey key, StoredObject unreadable) {
+        ResourceKey other = unreadable.key();
+        return key.equals(other)
+                || (other.resource().equals(Resources.PODS) && other.namespace().equals(key.namespace()));
+    }
+
     @Override
     public CompletionStage<ReconcileResult> reconcile(ResourceKey key) {
         StoredObject object = terminating.get(key);

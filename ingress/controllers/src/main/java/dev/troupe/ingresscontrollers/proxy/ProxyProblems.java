@@ -1,6 +1,7 @@
 package dev.troupe.ingresscontrollers.proxy;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.controller.ObjectFailures;
 import dev.troupe.proxy.control.ProxyStatus;
 import dev.troupe.service.adapter.PortHolders.Port;
 import dev.troupe.service.adapter.PortHolders.Protocol;
@@ -59,6 +60,9 @@ final class ProxyProblems {
             }
         });
         overBudget(now);
+        inputs.failures()
+                .forEach((key, problem) -> now.add(new Notice(
+                        key, "Warning", ObjectFailures.REASON, "the proxy cannot read this object: " + problem)));
         if (parts.clock().instant().isAfter(nextRepeat)) {
             told = Set.of();
             nextRepeat = parts.clock().instant().plus(REPEAT);

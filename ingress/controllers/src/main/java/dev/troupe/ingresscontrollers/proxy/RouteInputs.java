@@ -103,6 +103,11 @@ final class RouteInputs {
         return overBudget;
     }
 
+    /** See {@link RouteSelector#failures}. */
+    Map<ResourceKey, String> failures() {
+        return selector.failures();
+    }
+
     private Map<String, List<StoredObject>> roots() {
         return Gateways.ROUTING.stream()
                 .collect(Collectors.toMap(

@@ -2,6 +2,7 @@ package dev.troupe.api.select;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.WorkLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ public record NodeSelectorTerm(List<Condition> labels, List<Condition> names) {
     public record Condition(String key, String operator, List<String> values) {
 
         boolean holds(@Nullable String value) {
+            WorkLimit.spend(value == null ? 1 : 1 + values.size());
             return switch (operator) {
                 case "In" -> value != null && values.contains(value);
                 case "NotIn" -> value == null || !values.contains(value);

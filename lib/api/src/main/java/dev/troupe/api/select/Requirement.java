@@ -1,6 +1,7 @@
 package dev.troupe.api.select;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.api.WorkLimit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,7 @@ public record Requirement(String key, Operator operator, List<String> values) {
 
     /** Whether a label with this value satisfies the requirement. */
     boolean accepts(@Nullable String label) {
+        WorkLimit.spend(label == null ? 1 : 1 + values.size());
         return switch (operator) {
             case EQUALS -> label != null && label.equals(values.getFirst());
             case IN -> label != null && values.contains(label);

@@ -48,6 +48,16 @@ public final class Nftables {
         }
     }
 
+    /** Returns why nft or the kernel refuses a script, if they do. Changes nothing. */
+    public Optional<String> check(String script) {
+        try {
+            nft(script, "--check", "-f", "-");
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(Failures.text(e));
+        }
+    }
+
     private boolean changeInPlace(List<String> tables, String script) {
         try {
             Optional<String> difference = difference(tables, script);

@@ -1,7 +1,9 @@
 package dev.troupe.node.plan.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.node.plan.NodeContext;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.Pods;
@@ -60,6 +62,21 @@ public final class ContainerPlan {
      * @throws ConfigFailure if the container cannot be configured as the pod specifies
      */
     public ContainerConfig config(
+            Container container,
+            int attempt,
+            String imageRef,
+            Map<String, Path> volumes,
+            List<String> addresses,
+            @Nullable ImageFacts image,
+            String target) {
+        try {
+            return WorkLimit.call(() -> configure(container, attempt, imageRef, volumes, addresses, image, target));
+        } catch (WorkLimit.Exceeded e) {
+            throw new ConfigFailure("cannot resolve the container's variables: " + Failures.text(e));
+        }
+    }
+
+    private ContainerConfig configure(
             Container container,
             int attempt,
             String imageRef,

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan.config;
 
 import dev.troupe.api.Failures;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.node.plan.ObjectLookup;
 import dev.troupe.node.plan.Pods;
 import dev.troupe.protocol.pod.PodFields;
@@ -54,7 +55,10 @@ final class Environment {
         Map<String, String> variables = new LinkedHashMap<>(ServiceVariables.of(pod, objects));
         for (EnvFromSource source : container.getEnvFrom()) {
             String prefix = source.getPrefix() == null ? "" : source.getPrefix();
-            fromSource(source).forEach((key, value) -> variables.put(prefix + key, value));
+            fromSource(source).forEach((key, value) -> {
+                WorkLimit.keep(prefix + key + value);
+                variables.put(prefix + key, value);
+            });
         }
         for (EnvVar variable : container.getEnv()) {
             EnvVarSource from = variable.getValueFrom();
@@ -62,6 +66,9 @@ final class Environment {
                     ? Expansion.expand(variable.getValue() == null ? "" : variable.getValue(), variables)
                     : fromReference(from);
             if (value != null) {
+                if (from != null) {
+                    WorkLimit.keep(value);
+                }
                 // A later variable of the same name also takes the later place.
                 variables.remove(variable.getName());
                 variables.put(variable.getName(), value);

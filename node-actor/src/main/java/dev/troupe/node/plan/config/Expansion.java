@@ -1,5 +1,6 @@
 package dev.troupe.node.plan.config;
 
+import dev.troupe.api.WorkLimit;
 import java.util.Map;
 
 /** Replaces {@code $(NAME)} in commands, arguments and variables; {@code $$} stands for one dollar sign. */
@@ -18,13 +19,16 @@ public final class Expansion {
                 continue;
             }
             char next = text.charAt(i + 1);
-            int end = text.indexOf(')', i + 2);
+            int end = next == '(' ? text.indexOf(')', i + 2) : i;
+            WorkLimit.spend((end < 0 ? text.length() : end) - i);
             if (next == '$') {
                 out.append('$');
                 i += 2;
             } else if (next == '(' && end >= 0) {
                 String name = text.substring(i + 2, end);
-                out.append(variables.getOrDefault(name, "$(" + name + ")"));
+                String value = variables.getOrDefault(name, "$(" + name + ")");
+                WorkLimit.keep(value); // each variable may double the one before it
+                out.append(value);
                 i = end + 1;
             } else {
                 out.append(c).append(next);

@@ -1,6 +1,7 @@
 package dev.troupe.node.plan.node;
 
 import dev.troupe.api.Json;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.api.select.Taint;
 import dev.troupe.api.select.Toleration;
 import dev.troupe.node.plan.PodWorkerState;
@@ -111,6 +112,7 @@ public final class PodAdmission {
 
     private record HostPort(String ip, int port, String protocol) {
         boolean conflicts(HostPort other) {
+            WorkLimit.spend(1);
             return port == other.port
                     && protocol.equals(other.protocol)
                     && (ip.equals(other.ip) || ip.equals("0.0.0.0") || other.ip.equals("0.0.0.0"));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +125,17 @@ final class FamilyPolicyPlan {
             current.policy = policy;
         }
         settleAll(policy.key());
+    }
+
+    /** The policies that select pods of this node. */
+    Stream<Policy> inForce() {
+        return inForce.values().stream().map(each -> each.policy);
+    }
+
+    /** Writes the chains and sets of a policy, although it selects no pod. */
+    void force(Policy policy) {
+        acquire(policy);
+        write(policy);
     }
 
     /** Removes a policy. */

@@ -1,7 +1,6 @@
 package dev.troupe.service.policy.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
@@ -13,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The parts of a NetworkPolicy that a node needs.
@@ -65,29 +65,47 @@ public record Policy(ResourceKey key, LabelSelector selector, Map<Direction, Lis
     /**
      * Reads a policy with defaults that has passed validation.
      *
-     * @throws IllegalArgumentException if no rule can express it; see {@link #closed}
+     * @throws RuntimeException if no rule can express it; see {@link #closed}
      */
     public static Policy of(ResourceKey key, JsonNode object) {
         JsonNode spec = object.path("spec");
         Map<Direction, List<Rule>> rules = new EnumMap<>(Direction.class);
-        for (Direction direction : Direction.values()) {
-            for (JsonNode type : spec.path("policyTypes")) {
-                if (type.asText().equals(direction.type)) {
-                    rules.put(direction, rules(key.namespace(), direction, spec));
-                }
-            }
-        }
-        JsonNode selector = spec.path("podSelector");
-        return new Policy(key, selector.isObject() ? selector(selector) : LabelSelector.everything(), rules);
+        directions(spec).forEach(direction -> rules.put(direction, rules(key.namespace(), direction, spec)));
+        return new Policy(key, podSelector(spec), rules);
     }
 
-    /** Replaces a policy that cannot be read: it isolates the same pods, and allows nothing. */
+    /**
+     * Replaces a policy that cannot be read: it isolates the same pods, and allows nothing. If these pods are unknown too,
+     * it isolates all of its namespace.
+     */
     public static Policy closed(ResourceKey key, JsonNode object) {
-        ObjectNode spec = object.path("spec").deepCopy() instanceof ObjectNode found ? found : Json.object();
-        for (Direction direction : Direction.values()) {
-            spec.remove(direction.field);
+        JsonNode spec = object.path("spec");
+        Map<Direction, List<Rule>> nothing = new EnumMap<>(Direction.class);
+        directions(spec).forEach(direction -> nothing.put(direction, List.of()));
+        try {
+            return new Policy(key, podSelector(spec), nothing);
+        } catch (RuntimeException unreadable) {
+            return new Policy(key, LabelSelector.everything(), nothing);
         }
-        return of(key, Json.object().set("spec", spec));
+    }
+
+    /** Returns a policy that isolates the same pods, and allows nothing. */
+    public Policy closed() {
+        Map<Direction, List<Rule>> nothing = new EnumMap<>(Direction.class);
+        rules.keySet().forEach(direction -> nothing.put(direction, List.of()));
+        return new Policy(key, selector, nothing);
+    }
+
+    private static List<Direction> directions(JsonNode spec) {
+        List<String> types = Json.texts(spec.path("policyTypes"));
+        return Stream.of(Direction.values())
+                .filter(direction -> types.contains(direction.type))
+                .toList();
+    }
+
+    private static LabelSelector podSelector(JsonNode spec) {
+        JsonNode selector = spec.path("podSelector");
+        return selector.isObject() ? LabelSelector.of(selector) : LabelSelector.everything();
     }
 
     /** The rules of one direction, none if the policy does not cover it. */
@@ -158,7 +176,7 @@ public record Policy(ResourceKey key, LabelSelector selector, Map<Direction, Lis
     }
 
     /** As {@code namespace/name}. */
-    String title() {
+    public String title() {
         return key.namespace() + "/" + key.name();
     }
 }

@@ -3,9 +3,11 @@ package dev.troupe.service.policy.plan;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.ResourceKey;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Follows policies, pods and namespaces, and keeps a node's tables in step with them. It goes by the addresses that pods
@@ -26,6 +28,24 @@ public final class PolicyPlan {
         families = List.of(new FamilyPolicyPlan(v4), new FamilyPolicyPlan(v6));
         tables = new PolicyTables(v4, v6, bridge, dns);
         dns.map(PolicyPod::dns).ifPresent(this::pod);
+    }
+
+    /** The script for tables that have the rules of these policies and no pods. It serves to try them, and is never applied. */
+    public static String trial(Collection<Policy> policies) {
+        StringBuilder script = new StringBuilder(PolicyTable.remove());
+        for (IpFamily family : IpFamily.values()) {
+            PolicyTable table = new PolicyTable(family);
+            policies.forEach(new FamilyPolicyPlan(table)::force);
+            script.append(table.full("lo", Optional.empty()));
+        }
+        return script.toString();
+    }
+
+    /** The policies that select pods of this node, by {@code namespace/name}. */
+    public Map<String, Policy> inForce() {
+        Map<String, Policy> all = new TreeMap<>();
+        families.stream().flatMap(FamilyPolicyPlan::inForce).forEach(policy -> all.put(policy.title(), policy));
+        return all;
     }
 
     /** The desired content of the kernel's tables. */

@@ -2,6 +2,7 @@ package dev.troupe.service.policy.plan;
 
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.service.plan.NftFamily;
 import dev.troupe.service.policy.plan.Policy.Rule;
 import java.util.ArrayList;
@@ -22,7 +23,9 @@ final class PolicyRules {
             List<String> ports = ports(family, rule);
             for (String peer : peers(family, rule, direction)) {
                 for (String port : ports) {
-                    lines.add(peer + port + "accept");
+                    String line = peer + port + "accept";
+                    WorkLimit.keep(line);
+                    lines.add(line);
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.troupe.service.policy.plan;
 
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.service.plan.NftFamily;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class PolicyTable {
 
     /** The pairs of a pod's address and itself: a pod can always reach itself. */
     static final String SELVES = "selves";
+
+    /** A set has an element for each pod that it selects, and their number is not known when a policy is judged. */
+    private static final int ENTRIES_PER_SET = 25;
 
     private static final String SKELETON = """
             table $ip %1$s {
@@ -122,6 +126,7 @@ public final class PolicyTable {
     }
 
     void addSet(String name, Kind kind) {
+        WorkLimit.keep(ENTRIES_PER_SET);
         changedSets.putIfAbsent(name, sets.containsKey(name));
         sets.put(name, kind);
         elements.put(name, new TreeMap<>());

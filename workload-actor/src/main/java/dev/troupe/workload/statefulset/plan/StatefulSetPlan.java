@@ -2,6 +2,7 @@ package dev.troupe.workload.statefulset.plan;
 
 import dev.troupe.api.ResourceKey;
 import dev.troupe.workload.plan.PodSummary;
+import dev.troupe.workload.replicaset.plan.ReplicaSetPlan;
 import dev.troupe.workload.revision.plan.Revision;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,6 +151,10 @@ public record StatefulSetPlan(
             for (int ordinal = set.start(); set.includes(ordinal); ordinal++) {
                 if (!replicaIsFine(ordinal) && !set.parallel()) {
                     return false;
+                }
+                if (actions.size() >= ReplicaSetPlan.BURST_REPLICAS) {
+                    return false; // the next round goes on, since all replicas of a parallel set may not fit in the
+                                  // heap
                 }
             }
             return true;

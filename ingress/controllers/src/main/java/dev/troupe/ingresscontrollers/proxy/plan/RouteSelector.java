@@ -1,7 +1,9 @@
 package dev.troupe.ingresscontrollers.proxy.plan;
 
+import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.ingresscontrollers.proxy.plan.ProxyCopy.SecretUse;
 import dev.troupe.ingresscontrollers.proxy.plan.RouteSource.Need;
 import dev.troupe.protocol.network.Gateways;
@@ -34,6 +36,7 @@ public final class RouteSelector {
     private final Recent<Placeholders.Order, RouteSource> placeholders = new Recent<>();
     private SourceReader reader = SourceReader.of(_ -> List.of());
     private List<RouteSource> sources = List.of();
+    private final Map<ResourceKey, String> failures = new HashMap<>();
 
     private record Wanted(StoredObject object, Set<SecretUse> uses) {}
 
@@ -62,11 +65,39 @@ public final class RouteSelector {
         }
         sources = SOURCES.stream()
                 .flatMap(resource -> all.apply(resource).stream())
-                .flatMap(object -> read.get(object, reader::read).stream())
+                .flatMap(object -> read.get(object, this::readOrLastGood).stream())
                 .sorted(OLDEST_FIRST)
                 .toList();
         read.forgetUnused();
+        if (!failures.isEmpty()) {
+            failures.keySet()
+                    .retainAll(SOURCES.stream()
+                            .flatMap(resource -> all.apply(resource).stream())
+                            .map(StoredObject::key)
+                            .collect(Collectors.toSet()));
+        }
         return needs().map(Need::key).collect(Collectors.toSet());
+    }
+
+    /** The proxy reads what it gets in the same way, so an object that fails here does not reach it. */
+    private Optional<RouteSource> readOrLastGood(StoredObject object) {
+        failures.remove(object.key());
+        try {
+            return WorkLimit.call(() -> reader.read(object));
+        } catch (RuntimeException e) {
+            Optional<RouteSource> last = sources()
+                    .filter(served ->
+                            served.header().uid().equals(object.header().uid()) && !served.equals(object))
+                    .findFirst()
+                    .flatMap(this::readOrLastGood);
+            failures.put(object.key(), Failures.text(e));
+            return last;
+        }
+    }
+
+    /** Returns why objects could not be read. Their last good versions are served, if there are any. */
+    public Map<ResourceKey, String> failures() {
+        return Map.copyOf(failures);
     }
 
     private Stream<Need> needs() {

@@ -1,8 +1,10 @@
 package dev.troupe.proxy.gateway.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.protocol.network.Gateways;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.ArrayList;
@@ -63,7 +65,13 @@ public final class GatewayPlan {
                     || !parent.path("kind").asText("Gateway").equals("Gateway")) {
                 continue;
             }
-            route = route == null ? new Route(object, grants, tlsPolicies, inputs) : route;
+            try {
+                route = route == null ? WorkLimit.call(() -> new Route(object, grants, tlsPolicies, inputs)) : route;
+            } catch (RuntimeException e) {
+                Verdict refused = new Verdict("Accepted", false, "UnsupportedValue", Failures.text(e));
+                parents.add(new Parent(parent, List.of(refused)));
+                continue;
+            }
             Verdict accepted = gateway.attach(route, parent, inputs);
             List<Verdict> verdicts = new ArrayList<>(List.of(accepted, route.resolved()));
             if (accepted.holds()) {
