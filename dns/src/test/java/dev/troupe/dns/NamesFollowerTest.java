@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.Omissions;
+import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.RecordedEvents;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,5 +66,46 @@ final class NamesFollowerTest {
         expect(directory, "10.244.1.2");
         cluster.remove(service.key());
         expect(directory);
+    }
+
+    @Test
+    void aServiceWithTooManyRecordsKeepsItsFormerNames(@TempDir Path directory) {
+        cluster.put(Builders.node("node-1").label("node-role.kubernetes.io/control-plane", ""));
+        RecordedEvents events = new RecordedEvents();
+        for (String name : List.of("db", "other")) {
+            cluster.put((ObjectNode) Json.read("""
+                {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "shop", "name": "%s"},
+                 "spec": {"clusterIP": "None"}}""".formatted(name)));
+        }
+        testKit.spawn(NamesFollower.create(dns, cluster, new Omissions("node-1", cluster, events)));
+        cluster.put(slice("db", 1, 1));
+        expect(directory, "10.244.0.0");
+        long changes = dns.changes();
+
+        cluster.put(slice("db", 1000, 1000));
+        cluster.put(slice("other", 2, 1));
+
+        Awaitility.await().until(() -> dns.changes() > changes);
+        assertThat(events.all())
+                .anyMatch(event ->
+                        event.regarding().name().equals("db") && event.message().contains("expands to"));
+        expect(directory, "10.244.0.0");
+    }
+
+    private static ObjectNode slice(String service, int endpoints, int ports) {
+        ObjectNode slice = (ObjectNode) Json.read("""
+            {"apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice", "addressType": "IPv4",
+             "metadata": {"namespace": "shop", "name": "%1$s", "labels": {"kubernetes.io/service-name": "%1$s"}}}""".formatted(service));
+        for (int i = 0; i < endpoints; i++) {
+            slice.withArray("endpoints").addObject().putArray("addresses").add("10.244." + i / 256 + "." + i % 256);
+        }
+        for (int port = 1; port <= ports; port++) {
+            slice.withArray("ports")
+                    .addObject()
+                    .put("name", "p" + port)
+                    .put("protocol", "TCP")
+                    .put("port", port);
+        }
+        return slice;
     }
 }

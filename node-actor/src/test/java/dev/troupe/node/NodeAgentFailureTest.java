@@ -3,11 +3,13 @@ package dev.troupe.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.adapter.simulated.Behaviour;
+import dev.troupe.node.port.ContainerState;
 import dev.troupe.testkit.PodBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +50,7 @@ class NodeAgentFailureTest {
                 Duration.ofSeconds(20),
                 () -> agent.status("web").path("phase").asText().equals("Running"));
         assertThat(agent.containers()).hasSize(2).anyMatch(c -> c.id().equals(other));
+        assertThat(agent.events.messages("ProcessingFailed")).isNotEmpty();
         agent.cluster.delete(AgentHarness.key("web"));
         agent.passTimeUntil(Duration.ofSeconds(35), () -> agent.containers().size() == 1);
     }
@@ -221,5 +224,44 @@ class NodeAgentFailureTest {
         agent.passTimeUntil(
                 Duration.ofSeconds(40),
                 () -> agent.cluster.find(AgentHarness.key("web")).isEmpty());
+    }
+
+    @Test
+    void aRunningPodThatCannotBeReadIsNoOrphan() {
+        String id = agent.running("main").id();
+        agent.stopAgent();
+        ObjectNode pod = agent.cluster.existing(AgentHarness.key("other")).tree();
+        Json.child(pod, "spec").put("priority", "high");
+        agent.cluster.put(pod);
+        agent.restartAgent();
+        agent.cluster.create(agent.pod("web"));
+        agent.awaitPhase("web", "Running");
+        agent.clock.advance(Duration.ofMinutes(1));
+        agent.settle();
+
+        assertThat(agent.containers()).anyMatch(c -> c.id().equals(id) && c.state() == ContainerState.RUNNING);
+        assertThat(agent.events.messages("ProcessingFailed"))
+                .singleElement()
+                .asString()
+                .contains("cannot read");
+
+        agent.cluster.erase(AgentHarness.key("other"));
+        await().until(() -> agent.containers().stream().noneMatch(c -> c.id().equals(id)));
+    }
+
+    @Test
+    void variablesThatDoubleEachOtherFailOnlyTheirContainer() {
+        PodBuilder pod = agent.pod("bomb");
+        ArrayNode env = AgentHarness.mainContainer(pod).putArray("env");
+        env.addObject().put("name", "V0").put("value", "x");
+        for (int i = 1; i <= 26; i++) {
+            env.addObject().put("name", "V" + i).put("value", "$(V%1$d)$(V%1$d)".formatted(i - 1));
+        }
+        agent.cluster.create(pod);
+        agent.awaitWaiting("bomb", "CreateContainerConfigError");
+        assertThat(agent.container("bomb").at("/state/waiting/message").asText())
+                .contains("expands to more than");
+        agent.cluster.create(agent.pod("web"));
+        agent.awaitPhase("web", "Running");
     }
 }

@@ -63,4 +63,22 @@ class FairExecutorTest {
             assertThat(ranOn).succeedsWithin(LIMIT).asString().contains("pekko.actor.default-dispatcher");
         }
     }
+
+    @Test
+    void actorsThatNeverReturnDoNotTakeAllThreads() throws InterruptedException {
+        CountDownLatch started = new CountDownLatch(THREADS + 1);
+        for (int i = 0; i <= THREADS; i++) {
+            actors.system().executionContext().execute(() -> {
+                started.countDown();
+                while (!over) {
+                    Thread.yield();
+                }
+            });
+        }
+        assertThat(started.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        actors.system().executionContext().execute(() -> answer.complete("served"));
+        assertThat(answer).succeedsWithin(LIMIT);
+    }
 }

@@ -15,6 +15,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.time.DurationLimits;
+import dev.troupe.workload.PendingPodWarning;
 import dev.troupe.workload.job.plan.JobCauses;
 import dev.troupe.workload.job.plan.JobFacts;
 import dev.troupe.workload.job.plan.JobPlan;
@@ -39,6 +40,7 @@ final class JobReconciler implements ObjectReconciler {
 
     private final Controller.Context context;
     private final ObjectWriter writer;
+    private final PendingPodWarning pendingPods;
     private final JobPodWriter podWriter;
     /** The pods, except the {@linkplain JobPod#settled settled} ones, of which a Job may have had a million. */
     private final Map<ResourceKey, JobPod> pods = new HashMap<>();
@@ -49,6 +51,7 @@ final class JobReconciler implements ObjectReconciler {
 
     JobReconciler(Controller.Context context, RandomGenerator random) {
         this.context = context;
+        this.pendingPods = new PendingPodWarning(context.events(), COMPONENT);
         this.writer = new ObjectWriter(context, COMPONENT);
         this.podWriter = new JobPodWriter(context, writer, random);
     }
@@ -104,6 +107,7 @@ final class JobReconciler implements ObjectReconciler {
 
     private CompletionStage<ReconcileResult> reconcile(JobFacts job, List<JobPod> own) {
         JobPlan plan = JobPlan.decide(job, own, delay, context.clock().instant());
+        pendingPods.check(job.object(), own.stream().map(JobPod::summary));
         ReconcileResult later = ReconcileResult.again(plan.again());
         return podWriter
                 .apply(job, plan.changes(), causes.ofCreations(job, plan), JobCauses.ofDeletions(job, plan))

@@ -14,6 +14,7 @@ import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.journal.Cause;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
+import dev.troupe.workload.PendingPodWarning;
 import dev.troupe.workload.SlowStart;
 import dev.troupe.workload.WriteResult;
 import dev.troupe.workload.plan.Owners;
@@ -55,6 +56,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
     private final ReplicatedKind kind;
     private final RandomGenerator random;
     private final ObjectWriter writer;
+    private final PendingPodWarning pendingPods;
     private final Map<ResourceKey, PodSummary> pods = new HashMap<>();
     private final ReplicaCauses causes = new ReplicaCauses();
     private final Burst burst;
@@ -66,6 +68,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
 
     ReplicaSetReconciler(Controller.Context context, ReplicatedKind kind, RandomGenerator random) {
         this.context = context;
+        this.pendingPods = new PendingPodWarning(context.events(), kind.component());
         this.kind = kind;
         this.random = random;
         this.writer = new ObjectWriter(context, kind.component());
@@ -96,6 +99,7 @@ final class ReplicaSetReconciler implements ObjectReconciler {
         ReplicaSetFacts set = ReplicaSetFacts.of(self);
         Instant now = context.clock().instant();
         ReplicaSetPlan plan = ReplicaSetPlan.decide(set, pods.values(), () -> podsOnNode(set), now);
+        pendingPods.check(self, plan.replicas().stream());
         causes.planned(set, plan);
         quiet = plan.quiet();
         int batch = firstBatch;

@@ -11,6 +11,7 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.PendingPodWarning;
 import dev.troupe.workload.SlowStart;
 import dev.troupe.workload.WriteResult;
 import dev.troupe.workload.plan.Owners;
@@ -46,6 +47,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
     private final ResourceKey key;
     private final Controller.Context context;
     private final ObjectWriter writer;
+    private final PendingPodWarning pendingPods;
     private final RevisionHistory history;
     private final StopAfter stopAfter;
     private final AnnotationMigration migration;
@@ -63,6 +65,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
     StatefulSetReconciler(ResourceKey key, Controller.Context context, StopAfter stopAfter) {
         this.key = key;
         this.context = context;
+        this.pendingPods = new PendingPodWarning(context.events(), COMPONENT);
         this.writer = new ObjectWriter(context, COMPONENT);
         this.history = new RevisionHistory(context, writer, HASH);
         this.stopAfter = stopAfter;
@@ -129,6 +132,7 @@ final class StatefulSetReconciler implements ObjectReconciler {
         failures.begin(update.name());
         StatefulSetPlan plan =
                 StatefulSetPlan.decide(set, pods.values(), claims, revisions, failures::notBefore, abandoned, now);
+        pendingPods.check(self, plan.pods().stream().map(StatefulPod::pod));
         if (!StatefulSetStatus.knows(set, revisions)) {
             return patchStatus(set, StatefulSetStatus.learning(set, plan.pods(), revisions, now));
         }

@@ -28,7 +28,7 @@ public final class RbacIndex {
 
     private final Map<ResourceKey, List<PolicyRule>> roles = new ConcurrentHashMap<>();
     private final Map<Scope, Set<Grant>> grants = new ConcurrentHashMap<>();
-    private final Map<ResourceKey, List<Entry>> bindings = new ConcurrentHashMap<>();
+    private final Map<ResourceKey, Set<Entry>> bindings = new ConcurrentHashMap<>();
 
     /** @param namespace where the bindings are valid; empty for the whole cluster */
     private record Scope(boolean group, String subject, String namespace) {}
@@ -64,8 +64,8 @@ public final class RbacIndex {
         switch (key.resource()) {
             case Resources.ROLES, Resources.CLUSTER_ROLES -> roles.put(key, PolicyRule.of(object.tree()));
             default -> {
-                List<Entry> next = entries(key, object.tree());
-                List<Entry> before = bindings.put(key, next);
+                Set<Entry> next = entries(key, object.tree());
+                Set<Entry> before = bindings.put(key, next);
                 // Additions come first, so that unchanged grants stay valid while a binding changes.
                 next.forEach(entry -> grants.computeIfAbsent(entry.scope(), scope -> ConcurrentHashMap.newKeySet())
                         .add(entry.grant()));
@@ -78,7 +78,7 @@ public final class RbacIndex {
 
     private void remove(ResourceKey key) {
         roles.remove(key);
-        List<Entry> before = bindings.remove(key);
+        Set<Entry> before = bindings.remove(key);
         if (before != null) {
             before.forEach(this::remove);
         }
@@ -91,14 +91,14 @@ public final class RbacIndex {
         });
     }
 
-    private static List<Entry> entries(ResourceKey binding, JsonNode tree) {
+    private static Set<Entry> entries(ResourceKey binding, JsonNode tree) {
         Grant grant = new Grant(binding, role(binding.namespace(), tree.path("roleRef")));
-        List<Entry> entries = new ArrayList<>();
+        Set<Entry> entries = new HashSet<>();
         for (JsonNode subject : tree.path("subjects")) {
             boolean group = Json.text(subject, "kind").equals("Group");
             entries.add(new Entry(new Scope(group, subject(subject, binding.namespace()), binding.namespace()), grant));
         }
-        return List.copyOf(entries);
+        return entries;
     }
 
     /**

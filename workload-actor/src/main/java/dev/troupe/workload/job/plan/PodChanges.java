@@ -1,5 +1,6 @@
 package dev.troupe.workload.job.plan;
 
+import dev.troupe.workload.plan.PendingPodLimit;
 import dev.troupe.workload.plan.PodDeletionOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -118,7 +119,8 @@ public record PodChanges(
                 .filter(pod -> !pod.abandoned()
                         && (job.replacesOnlyFailed() || pod.summary().holdsPlace()))
                 .toList();
-        int count = Math.min(LIMIT, wanted - view.active().size() - waitedFor.size());
+        int room = PendingPodLimit.room(job.object(), view.active().stream().map(JobPod::summary));
+        int count = Math.min(Math.min(LIMIT, room), wanted - view.active().size() - waitedFor.size());
         if (count <= 0) {
             return NONE;
         }

@@ -1,6 +1,7 @@
 package dev.troupe.workload.replicaset.plan;
 
 import dev.troupe.api.view.PodView;
+import dev.troupe.workload.plan.PendingPodLimit;
 import dev.troupe.workload.plan.PodDeletionOrder;
 import dev.troupe.workload.plan.PodSummary;
 import java.time.Duration;
@@ -82,7 +83,9 @@ public record ReplicaSetPlan(
         int missing = set.replicas() - replicas.size();
         int wanted = Math.clamp(missing - held, 0, BURST_REPLICAS);
         Duration pause = wanted == 0 ? Duration.ZERO : FailedReplicas.pause(failed, set.replicas(), now);
-        int create = pause.isPositive() ? 0 : wanted;
+        int create = wanted == 0 || pause.isPositive()
+                ? 0
+                : Math.min(wanted, PendingPodLimit.room(set.object(), replicas.stream()));
         // Adoption may be refused, so delete nothing before its result is known.
         int surplus = adopt.isEmpty() ? Math.clamp(-missing, 0, BURST_REPLICAS) : 0;
         List<PodSummary> delete =

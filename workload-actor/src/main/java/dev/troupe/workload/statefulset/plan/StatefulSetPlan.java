@@ -1,8 +1,8 @@
 package dev.troupe.workload.statefulset.plan;
 
 import dev.troupe.api.ResourceKey;
+import dev.troupe.workload.plan.PendingPodLimit;
 import dev.troupe.workload.plan.PodSummary;
-import dev.troupe.workload.replicaset.plan.ReplicaSetPlan;
 import dev.troupe.workload.revision.plan.Revision;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,13 +148,13 @@ public record StatefulSetPlan(
 
         /** Starts missing pods and replaces finished ones. Returns whether surplus pods may be stopped now. */
         private boolean replicasMayGoOn() {
+            int room = PendingPodLimit.room(set.object(), pods.values().stream().map(StatefulPod::pod));
             for (int ordinal = set.start(); set.includes(ordinal); ordinal++) {
+                if (!pods.containsKey(ordinal) && room-- == 0) {
+                    return set.parallel();
+                }
                 if (!replicaIsFine(ordinal) && !set.parallel()) {
                     return false;
-                }
-                if (actions.size() >= ReplicaSetPlan.BURST_REPLICAS) {
-                    return false; // the next round goes on, since all replicas of a parallel set may not fit in the
-                                  // heap
                 }
             }
             return true;

@@ -13,6 +13,7 @@ import dev.troupe.protocol.network.ServiceEndpoints;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.TlsSecrets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -174,5 +175,18 @@ class RouteSelectorTest {
         assertThat(spec.at("/rules/0/http/paths/0/backend/service/name").asText())
                 .isEqualTo("-");
         assertThat(spec.at("/defaultBackend/service/name").asText()).isEqualTo("-");
+    }
+
+    @Test
+    void anIngressThatCannotBeReadKeepsItsLastGoodVersion() {
+        ResourceKey bad = ingress("shop/site", "", "/");
+        StoredObject good = Objects.requireNonNull(objects.get(bad));
+        select();
+        objects.put(bad, new StoredObject(bad, 9, good.header(), Arrays.copyOf(good.body(), good.body().length - 1)));
+        ResourceKey other = ingress("other/site", "", "/");
+
+        assertThat(copy(select(), bad).path("spec")).isEqualTo(good.view().path("spec"));
+        assertThat(select().objects()).containsKey(other);
+        assertThat(selector.failures()).containsOnlyKeys(bad);
     }
 }

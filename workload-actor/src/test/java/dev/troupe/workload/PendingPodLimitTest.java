@@ -1,0 +1,66 @@
+package dev.troupe.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.StopAfter;
+import dev.troupe.protocol.controller.Controller;
+import dev.troupe.workload.job.JobController;
+import dev.troupe.workload.replicaset.ReplicaSetController;
+import dev.troupe.workload.statefulset.StatefulSetController;
+import org.junit.jupiter.api.Test;
+
+/** A workload with billions of replicas creates pods only as fast as they start. Large objects reach the limit soon. */
+class PendingPodLimitTest {
+    private static final String WORKLOAD = """
+            apiVersion: %s
+            kind: %s
+            metadata: {name: many, namespace: default, annotations: {note: %s}}
+            spec:
+              %s
+              template:
+                metadata: {labels: {app: many}}
+                spec: {restartPolicy: %s, containers: [{name: main, image: "test/main:1"}]}
+            """;
+    private static final String NOTE = "x".repeat(250_000);
+    private static final String REPLICAS = "replicas: 2147483647\n  selector: {matchLabels: {app: many}}";
+
+    @Test
+    void replicaSet() {
+        check(
+                "replicasets.apps",
+                new ReplicaSetController(),
+                WORKLOAD.formatted("apps/v1", "ReplicaSet", NOTE, REPLICAS, "Always"));
+    }
+
+    @Test
+    void parallelStatefulSet() {
+        String spec = REPLICAS + "\n  podManagementPolicy: Parallel";
+        check(
+                "statefulsets.apps",
+                new StatefulSetController(StopAfter.NEVER),
+                WORKLOAD.formatted("apps/v1", "StatefulSet", NOTE, spec, "Always"));
+    }
+
+    @Test
+    void job() {
+        String spec = "parallelism: 2147483647\n  manualSelector: true\n  selector: {matchLabels: {app: many}}";
+        check("jobs.batch", new JobController(), WORKLOAD.formatted("batch/v1", "Job", NOTE, spec, "Never"));
+    }
+
+    private static void check(String resource, Controller controller, String yaml) {
+        try (ControllerHarness cluster = new ControllerHarness(resource, controller)) {
+            ResourceKey key = cluster.create(yaml);
+            cluster.settle(key);
+            int pending = cluster.pods().size();
+            assertThat((long) pending * NOTE.length())
+                    .isBetween(1L, Runtime.getRuntime().maxMemory() / 16);
+            assertThat(cluster.events.messages("TooManyPendingPods")).hasSize(1);
+
+            cluster.bind(cluster.pods().getFirst(), "n1");
+            cluster.ready(cluster.pods().getFirst(), true);
+            cluster.settle(key);
+            assertThat(cluster.pods()).hasSize(pending + 1);
+        }
+    }
+}
