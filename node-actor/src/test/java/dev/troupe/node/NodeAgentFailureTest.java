@@ -10,6 +10,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.node.adapter.simulated.Behaviour;
 import dev.troupe.node.port.ContainerState;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.PodBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -230,9 +231,10 @@ class NodeAgentFailureTest {
     void aRunningPodThatCannotBeReadIsNoOrphan() {
         String id = agent.running("main").id();
         agent.stopAgent();
-        ObjectNode pod = agent.cluster.existing(AgentHarness.key("other")).tree();
+        StoredObject good = agent.cluster.existing(AgentHarness.key("other"));
+        ObjectNode pod = good.tree();
         Json.child(pod, "spec").put("priority", "high");
-        agent.cluster.put(pod);
+        agent.cluster.restore(StoredObject.of(good.key(), pod).at(good.revision()));
         agent.restartAgent();
         agent.cluster.create(agent.pod("web"));
         agent.awaitPhase("web", "Running");

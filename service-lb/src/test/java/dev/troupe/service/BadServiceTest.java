@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.service.adapter.ServiceHealthServer;
 import dev.troupe.service.adapter.TakenPorts;
 import dev.troupe.service.plan.MasqueradeConfig;
@@ -71,7 +72,7 @@ class BadServiceTest {
 
     private void service(String name, String clusterIp, int externalIps) {
         ObjectNode service = (ObjectNode) Json.read("""
-            {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "%1$s", "uid": "%1$s"},
+            {"apiVersion": "v1", "kind": "Service", "metadata": {"namespace": "default", "name": "%1$s"},
              "spec": {"clusterIP": "%2$s", "clusterIPs": ["%2$s"], "ports": [{"port": 80, "protocol": "TCP"}]}}""".formatted(name, clusterIp));
         addresses("10.100.", externalIps).forEach(Json.child(service, "spec").putArray("externalIPs")::add);
         cluster.put(service);
@@ -113,7 +114,12 @@ class BadServiceTest {
         assertThat(filter.table()).contains("10.245.2.7").doesNotContain("delete element");
 
         // Another Service may get the address that this one gives up.
-        service("bad", "10.96.0.8", 0);
+        cluster.edit(
+                new ResourceKey("services", "default", "bad"),
+                service -> Json.child(service, "spec")
+                        .put("clusterIP", "10.96.0.8")
+                        .putArray("clusterIPs")
+                        .add("10.96.0.8"));
         await().until(() -> !filter.table().contains("10.96.0.7"));
 
         backends("bad", List.of("10.245.2.8"));

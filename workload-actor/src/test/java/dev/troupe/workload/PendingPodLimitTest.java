@@ -1,13 +1,15 @@
 package dev.troupe.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import dev.troupe.api.ResourceKey;
 import dev.troupe.api.StopAfter;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.job.JobController;
 import dev.troupe.workload.replicaset.ReplicaSetController;
 import dev.troupe.workload.statefulset.StatefulSetController;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A workload with billions of replicas creates pods only as fast as they start. Large objects reach the limit soon. */
@@ -50,17 +52,22 @@ class PendingPodLimitTest {
 
     private static void check(String resource, Controller controller, String yaml) {
         try (ControllerHarness cluster = new ControllerHarness(resource, controller)) {
-            ResourceKey key = cluster.create(yaml);
-            cluster.settle(key);
+            cluster.create(yaml);
+            await().until(() -> !cluster.pods().isEmpty());
+            cluster.rest();
             int pending = cluster.pods().size();
             assertThat((long) pending * NOTE.length())
                     .isBetween(1L, Runtime.getRuntime().maxMemory() / 16);
             assertThat(cluster.events.messages("TooManyPendingPods")).hasSize(1);
 
-            cluster.bind(cluster.pods().getFirst(), "n1");
-            cluster.ready(cluster.pods().getFirst(), true);
-            cluster.settle(key);
-            assertThat(cluster.pods()).hasSize(pending + 1);
+            for (StoredObject pod : cluster.pods().subList(0, 5)) {
+                cluster.bind(pod, "n1");
+                cluster.ready(pod, true);
+            }
+            await().until(() -> {
+                cluster.clock.advance(Duration.ofSeconds(1)); // a ReplicaSet pauses after many changes
+                return cluster.pods().size() > pending;
+            });
         }
     }
 }

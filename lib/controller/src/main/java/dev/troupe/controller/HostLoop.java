@@ -42,6 +42,15 @@ public final class HostLoop<C> {
         WAITING_TO_RETRY
     }
 
+    /** The starter has failed, and may have lost the work that was due. That is no fault of the change that has requested the run. */
+    static final class StartFailed extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private StartFailed(RuntimeException cause) {
+            super(cause);
+        }
+    }
+
     private final ActorContext<C> context;
     private final TimerScheduler<C> timers;
     private final C wakeUp;
@@ -170,7 +179,11 @@ public final class HostLoop<C> {
         state = State.IDLE;
         afterThisRun.addAll(afterNextRun);
         afterNextRun.clear();
-        starter.run();
+        try {
+            starter.run();
+        } catch (RuntimeException e) {
+            throw new StartFailed(e);
+        }
         if (state == State.IDLE) {
             // The starter has found nothing to do.
             runAndClear(afterThisRun);

@@ -95,7 +95,13 @@ public abstract class InformerBehavior<C> extends AbstractBehavior<C> {
 
     private Behavior<C> receivedOther(Object message) {
         if (message instanceof Followed(StoredObject object, Object command)) {
-            failures.attempt("read", object, () -> on(commands.cast(command)));
+            try {
+                on(commands.cast(command));
+            } catch (HostLoop.StartFailed e) {
+                throw e;
+            } catch (RuntimeException | StackOverflowError e) {
+                failures.report("read", object, e);
+            }
             return this;
         }
         if (message instanceof HealthQuery query) {

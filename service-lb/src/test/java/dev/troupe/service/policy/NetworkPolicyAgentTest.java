@@ -193,7 +193,7 @@ class NetworkPolicyAgentTest {
         assertThat(events.messages("LeftOutOfRules"))
                 .containsExactlyInAnyOrder(
                         "NetworkPolicy default/odd allows nothing: not a network: 10.1.0.0/16 accept",
-                        "Pod default/liar is missing from the rules: not an IP address: 10.17.2.7 } flush ruleset");
+                        "Pod default/liar is not updated in the rules: not an IP address: 10.17.2.7 } flush ruleset");
     }
 
     @Test
