@@ -57,7 +57,7 @@ class PendingPodLimitTest {
             cluster.rest();
             int pending = cluster.pods().size();
             assertThat((long) pending * NOTE.length())
-                    .isBetween(1L, Runtime.getRuntime().maxMemory() / 16);
+                    .isBetween(1L, Runtime.getRuntime().maxMemory() / 8);
             assertThat(cluster.events.messages("TooManyPendingPods")).hasSize(1);
 
             for (StoredObject pod : cluster.pods().subList(0, 5)) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpAddress;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.Json;
+import dev.troupe.api.WorkLimit;
 import dev.troupe.service.plan.ClusterIps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,9 @@ import java.util.function.UnaryOperator;
 
 /** The backends of a Service, in groups with the same ports. */
 final class Backends {
+    /** The ports are written as a text to find their group. */
+    private static final int STEPS_PER_PORT = 20;
+
     private final List<IpFamily> families;
     private final Map<String, Group> groups = new TreeMap<>();
 
@@ -94,7 +98,11 @@ final class Backends {
     }
 
     private List<BackendAddress> group(ArrayNode ports) {
-        return groups.computeIfAbsent(ports.toString(), first -> new Group(ports, new ArrayList<>()))
+        WorkLimit.spend((long) STEPS_PER_PORT * ports.size());
+        return groups.computeIfAbsent(ports.toString(), first -> {
+                    WorkLimit.keep(ports.size());
+                    return new Group(ports, new ArrayList<>());
+                })
                 .members();
     }
 
@@ -118,6 +126,7 @@ final class Backends {
     private static ArrayNode ports(JsonNode service, List<PodEndpoint.NamedPort> named) {
         ArrayNode ports = Json.array();
         for (JsonNode port : service.at("/spec/ports")) {
+            WorkLimit.spend(named.size());
             JsonNode target = port.path("targetPort");
             int number =
                     target.isTextual() ? number(named, target.asText(), Json.text(port, "protocol")) : target.asInt();

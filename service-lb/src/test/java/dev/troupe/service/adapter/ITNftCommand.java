@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.IpFamily;
 import dev.troupe.api.IpNetwork;
+import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.network.HostPorts.Forwarding;
 import dev.troupe.protocol.network.HostPorts.HostPort;
 import dev.troupe.service.NftablesProxier;
 import dev.troupe.service.plan.MasqueradeConfig;
 import dev.troupe.service.plan.NftablesScript;
+import dev.troupe.service.policy.plan.Policy;
+import dev.troupe.service.policy.plan.PolicyPlan;
 import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -182,5 +190,20 @@ class ITNftCommand {
         HostProgram.run("ip", "-n", second, "address", "add", secondAddress, "dev", secondName);
         HostProgram.run("ip", "-n", first, "link", "set", firstName, "up");
         HostProgram.run("ip", "-n", second, "link", "set", secondName, "up");
+    }
+
+    @Test
+    void aPolicyMayExceptHundredsOfNetworks() {
+        ObjectNode policy = (ObjectNode) Json.read("""
+            {"spec": {"policyTypes": ["Ingress"], "ingress": [{"from": [{"ipBlock": {"cidr": "10.0.0.0/8"}}]}]}}""");
+        ArrayNode except = ((ObjectNode) policy.at("/spec/ingress/0/from/0/ipBlock")).putArray("except");
+        IntStream.range(0, 200).forEach(i -> except.add("10.9." + i + ".0/24").add("10.9." + i + ".1/32"));
+        String script =
+                PolicyPlan.trial(List.of(Policy.of(new ResourceKey(Resources.NETWORK_POLICIES, "a", "b"), policy)));
+        NftCommand nft = new NftCommand(List.of("ip", "netns", "exec", node));
+
+        assertThat(nft.check(script)).isEmpty();
+        assertThat(nft.check(script + "add rule ip troupe_policies missing accept\n"))
+                .isPresent();
     }
 }

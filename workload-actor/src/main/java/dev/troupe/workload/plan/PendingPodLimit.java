@@ -8,10 +8,10 @@ import java.util.stream.Stream;
  * would fill their heaps with pods that no node takes. It creates more as soon as some have started.
  */
 public final class PendingPodLimit {
-    private static final long BYTES_PER_WORKLOAD = Runtime.getRuntime().maxMemory() / 16;
+    private static final long BYTES_PER_WORKLOAD = Runtime.getRuntime().maxMemory() / 8;
 
     /** What a pod takes besides its template: its metadata, its status, its events and the entries of controllers. */
-    private static final int BYTES_PER_POD = 8 << 10;
+    private static final int BYTES_PER_POD = 32 << 10;
 
     private PendingPodLimit() {}
 

@@ -11,9 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules of a policy in nft's language: each accepts some packets, and none drops any. */
 final class PolicyRules {
+    /** The kernel takes only 128 expressions in a rule, so more networks than this become a set. */
+    private static final int MAX_COMPARISONS = 16;
+
     private PolicyRules() {}
 
     /** The rules of the policy's chain for one direction. */
@@ -53,15 +58,19 @@ final class PolicyRules {
                                         .append(network)
                                         .append(' ');
                             }
-                            except.forEach(part -> match.append(address)
-                                    .append(" != ")
-                                    .append(part)
-                                    .append(' '));
+                            match.append(exceptions(address, except));
                             yield match.toString();
                         }
                     });
         }
         return matches;
+    }
+
+    private static String exceptions(String address, List<IpNetwork> networks) {
+        Stream<String> texts = networks.stream().map(IpNetwork::toString);
+        return networks.size() > MAX_COMPARISONS
+                ? texts.collect(Collectors.joining(", ", address + " != { ", " } "))
+                : texts.map(network -> address + " != " + network + " ").collect(Collectors.joining());
     }
 
     private static List<String> ports(IpFamily family, Rule rule) {
