@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -232,7 +231,7 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
 
     private void assign(PodInfo pod, int place, @Nullable DeviceAttempt search, SchedulerMetrics.Attempt attempt) {
         String node = nodes.name(place);
-        List<Claim> waiting = waiting(pod);
+        List<Claim> waiting = view.waitingClaims(pod);
         if (!waiting.isEmpty()) {
             bindVolumes(pod, waiting, node);
             return;
@@ -281,15 +280,6 @@ public final class Scheduler extends InformerBehavior<Scheduler.Command> {
     private int pick(PodInfo pod, @Nullable String nominated) {
         int place = nominated == null ? NodeTable.UNKNOWN : nodes.placeOf(nominated);
         return place != NodeTable.UNKNOWN && cycle.fits(pod, nodes, place) ? place : cycle.pick(pod, nodes);
-    }
-
-    /** The claims that get their volumes after the selection of a node. */
-    private List<Claim> waiting(PodInfo pod) {
-        return pod.claims().stream()
-                .map(nodes.volumes()::claim)
-                .filter(Objects::nonNull)
-                .filter(nodes.volumes()::isWaiting)
-                .toList();
     }
 
     /** Requests the volumes, and reserves the pod's place. The pod is tried again when its claims are bound. */

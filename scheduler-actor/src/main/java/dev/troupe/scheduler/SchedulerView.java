@@ -16,9 +16,11 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.pod.PodPhases;
 import dev.troupe.protocol.volume.PodClaims;
+import dev.troupe.protocol.volume.binding.Claim;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,6 +84,15 @@ final class SchedulerView {
 
     SchedulingQueue queue() {
         return queue;
+    }
+
+    /** The claims that get their volumes after the selection of a node. */
+    List<Claim> waitingClaims(PodInfo pod) {
+        return pod.claims().stream()
+                .map(nodes.volumes()::claim)
+                .filter(Objects::nonNull)
+                .filter(nodes.volumes()::isWaiting)
+                .toList();
     }
 
     void changed(Change change) {

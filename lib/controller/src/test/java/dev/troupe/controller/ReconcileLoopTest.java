@@ -132,7 +132,7 @@ class ReconcileLoopTest {
         refusals.set(3);
         createOriginal("stubborn");
 
-        List<String> warnings = warningsOf(ReconcileLoop.class, () -> {
+        List<String> warnings = warningsOf(ObjectFailures.class, () -> {
             actors.spawn(ReconcileLoop.create(context, copies));
             await().untilAsserted(() -> assertThat(copies()).containsExactly("stubborn"));
         });

@@ -195,17 +195,13 @@ public final class PersistentVolumeBinder implements Reconciler<ResourceKey> {
     /** Without its claim a volume would be reclaimed, and without its volume a claim would be lost. */
     @Override
     public boolean dependsOn(ResourceKey key, StoredObject unreadable) {
-        ResourceKey other = unreadable.key();
-        if (key.resource().equals(Resources.PERSISTENT_VOLUMES)
-                && volumes.get(key.name()) instanceof Volume volume
-                && volume.claim() instanceof Volume.ClaimReference reference) {
-            return key.equals(other)
-                    || reference.uid().equals(unreadable.header().uid());
-        }
-        return key.equals(other)
-                || (claims.get(key) instanceof Claim claim
-                        && other.resource().equals(Resources.PERSISTENT_VOLUMES)
-                        && claim.volumeName().equals(other.name()));
+        Volume volume = key.namespace().isEmpty() ? volumes.get(key.name()) : null;
+        boolean isItsClaim = volume != null
+                && volume.claim() instanceof Volume.ClaimReference reference
+                && reference.uid().equals(unreadable.header().uid());
+        boolean isItsVolume = claims.get(key) instanceof Claim claim
+                && claim.volumeName().equals(unreadable.key().name());
+        return key.equals(unreadable.key()) || isItsClaim || isItsVolume;
     }
 
     @Override

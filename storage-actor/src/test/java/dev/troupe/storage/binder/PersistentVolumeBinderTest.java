@@ -9,6 +9,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.controller.Controller;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.storage.plan.VolumeHolder;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
@@ -16,6 +17,7 @@ import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.RecordedEvents;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -275,5 +277,21 @@ class PersistentVolumeBinderTest {
                         .isEqualTo(claim.name());
             }
         }
+    }
+
+    @Test
+    void aClaimThatCannotBeReadKeepsItsVolume() {
+        ResourceKey volume = create(volume("data", "1Gi", ""));
+        ResourceKey claim = create(claim("data", "1Gi", ""));
+        awaitPhase(claim, "Bound");
+        testKit.stop(binder);
+        StoredObject good = cluster.existing(claim);
+        cluster.restore(new StoredObject(claim, good.revision(), good.header(), Arrays.copyOf(good.body(), 100)));
+
+        testKit.spawn(PersistentVolumeBinder.create(context));
+        create(volume("other", "1Gi", ""));
+        awaitPhase(create(claim("other", "1Gi", "")), "Bound");
+
+        assertThat(now(volume).at("/status/phase").asText()).isEqualTo("Bound");
     }
 }
