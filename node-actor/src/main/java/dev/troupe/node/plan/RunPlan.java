@@ -131,6 +131,8 @@ final class RunPlan {
     }
 
     private void start(Optional<Sandbox> sandbox) {
+        // The runtime lists a sandbox as ready while its step still waits for the pod's network policies.
+        boolean isSandboxComplete = sandbox.isPresent() && !workerState.busy(PodAction.SANDBOX);
         boolean starting = workerState.inFlight().stream()
                 .anyMatch(key -> key.startsWith(PodAction.startKey("")) || key.startsWith(PodAction.hookKey("")));
         for (Container container : StartOrder.due(pod, observed, workerState, round)) {
@@ -141,11 +143,11 @@ final class RunPlan {
             }
             int attempt = RestartBackOff.nextAttempt(pod, container, observed);
             String imageRef = image(container, attempt);
-            if (imageRef != null && sandbox.isPresent() && hasVolumes(container) && !starting) {
+            if (imageRef != null && isSandboxComplete && hasVolumes(container) && !starting) {
                 draft.add(new PodAction.StartContainer(
                         container.getName(),
                         attempt,
-                        sandbox.get().id(),
+                        sandbox.orElseThrow().id(),
                         imageRef,
                         RestartBackOff.backOffAfterStart(pod, container, observed, workerState, now),
                         round.number()));

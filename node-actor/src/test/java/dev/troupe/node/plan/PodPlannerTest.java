@@ -58,6 +58,13 @@ class PodPlannerTest {
     }
 
     @Test
+    void startsNoContainerInASandboxThatIsNotComplete() {
+        Scene scene = Scene.ready("").image("main", 0);
+        scene.inFlight.add(PodAction.SANDBOX);
+        assertThat(scene.steps()).isEmpty();
+    }
+
+    @Test
     void startsContainersOneAfterTheOther() {
         String two = "\"containers\":[{\"name\":\"a\",\"image\":\"a:1\"},{\"name\":\"b\",\"image\":\"b:1\"}]";
         Scene scene = Scene.ready(two).image("a", 0).image("b", 0);
