@@ -8,13 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * {@code HostProxy ENGINE IMAGE DIR OPTION…} takes the place of {@code troupe test-host DIR OPTION…}, and runs that command in a container.
  * It is a process of its own, so that forked JVMs share it, and the cluster can be reached while a test stands at a breakpoint.
  */
 public final class HostProxy {
-    private static final String RUN = "/var/tmp/run";
+    /** Differs between containers, because a cluster's path gives its control groups their names, and containers may share those. */
+    private static final String RUN =
+            "/var/tmp/run-" + UUID.randomUUID().toString().substring(0, 8);
+
     private static final String KEEP_ENTRY = RUN + ".kept";
     private static final long POLL_MILLIS = 500;
 
