@@ -1,13 +1,7 @@
 package dev.troupe.chaos.machine;
 
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
-import dev.troupe.host.libc.Descriptor;
-import dev.troupe.host.libc.Libc;
+import dev.troupe.host.file.LoopDevice;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,21 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A loop device. Finding one reads no file system but sysfs, so it also works when the one with its file is shut down.
+ * A loop device with a file of this process's mount namespace. It is also found when the file system with that file is shut down.
  *
  * @param name such as {@code loop0}
- * @param file the path of its file, as the kernel shows it
+ * @param file the path of its file, which may be deleted
+ * @param attachment tells this use of the device from a later one, whose file may have the same path in another container
  */
-public record LoopDisk(String name, Path file) {
+public record LoopDisk(String name, Path file, long attachment) {
     private static final Path DEVICES = Path.of("/sys/block");
-
-    private static final long LOOP_CLR_FD = 0x4C01;
-    private static final long LOOP_SET_STATUS64 = 0x4C04;
-    private static final long LOOP_GET_STATUS64 = 0x4C05;
-
-    // The words of struct loop_info64.
-    private static final int STATUS_WORDS = 29;
-    private static final int SIZE_LIMIT = 4;
 
     /** A limit of 0 would mean none. Btrfs does not use its first 64 KiB. */
     private static final long SMALLEST_BYTES = 4096;
@@ -39,28 +26,26 @@ public record LoopDisk(String name, Path file) {
      * Returns the loop devices whose backing files are at or below these paths. A device comes before the devices whose
      * files are stored on it.
      *
-     * @param places paths without symbolic links
+     * @param places paths without symbolic links, none of which is below another
      */
     public static List<LoopDisk> below(List<Path> places) throws IOException {
         List<LoopDisk> found = new ArrayList<>();
-        try (DirectoryStream<Path> devices = Files.newDirectoryStream(DEVICES, "loop*")) {
-            for (Path device : devices) {
-                named(String.valueOf(device.getFileName()))
-                        .filter(disk -> places.stream().anyMatch(disk.file::startsWith))
-                        .ifPresent(found::add);
-            }
+        for (Path place : places) {
+            LoopDevice.forEach(shown -> shown.startsWith(place), device -> {
+                if (device.hasFileBelow(place)) {
+                    String name = device.name();
+                    Path file = LoopDevice.shownFile(name).orElseThrow();
+                    found.add(new LoopDisk(name, file, attachmentOf(name)));
+                }
+            });
         }
         found.sort(Comparator.comparingInt(disk -> disk.file.getNameCount()));
         return found;
     }
 
-    private static Optional<LoopDisk> named(String name) {
-        try {
-            String file = Files.readString(DEVICES.resolve(name).resolve("loop/backing_file"));
-            return Optional.of(new LoopDisk(name, Path.of(file.strip())));
-        } catch (IOException free) {
-            return Optional.empty();
-        }
+    /** The kernel creates this directory, with a new inode number, whenever the device gets a file. */
+    private static long attachmentOf(String name) throws IOException {
+        return (long) Files.getAttribute(DEVICES.resolve(name).resolve("loop"), "unix:ino");
     }
 
     public Path device() {
@@ -74,32 +59,31 @@ public record LoopDisk(String name, Path file) {
 
     /** Whether it still has its file. */
     public boolean isAttached() {
-        return named(name).equals(Optional.of(this));
+        try {
+            return attachmentOf(name) == attachment;
+        } catch (IOException free) {
+            return false;
+        }
     }
 
     /** The kernel frees it when its last user has gone. */
     public void detach() throws IOException {
-        int opened = Libc.openat(Libc.AT_FDCWD, device().toString(), Libc.O_CLOEXEC);
-        if (opened == -Libc.ENXIO) {
-            return;
-        }
-        try (Descriptor device = new Descriptor(Libc.check(opened, "open " + device()))) {
-            // While the device is open, it cannot be attached to another file.
-            if (isAttached()) {
-                Libc.check(Libc.ioctl(device.number(), LOOP_CLR_FD, MemorySegment.NULL), "detach " + device());
-            }
-        }
+        ifAttached(LoopDevice::detach);
     }
 
     /** Makes all later I/O requests fail, by shrinking the device. Its backing file is not changed. */
     void refuseRequests() throws IOException {
-        int opened = Libc.openat(Libc.AT_FDCWD, device().toString(), Libc.O_CLOEXEC);
-        try (Descriptor device = new Descriptor(Libc.check(opened, "open " + device()));
-                Arena memory = Arena.ofConfined()) {
-            MemorySegment status = memory.allocate(JAVA_LONG, STATUS_WORDS);
-            Libc.check(Libc.ioctl(device.number(), LOOP_GET_STATUS64, status), "read the settings of " + device());
-            status.setAtIndex(JAVA_LONG, SIZE_LIMIT, SMALLEST_BYTES);
-            Libc.check(Libc.ioctl(device.number(), LOOP_SET_STATUS64, status), "shorten " + device());
+        ifAttached(device -> device.limitSize(SMALLEST_BYTES));
+    }
+
+    private void ifAttached(LoopDevice.Visitor action) throws IOException {
+        Optional<LoopDevice> opened = LoopDevice.open(name);
+        if (opened.isPresent()) {
+            try (LoopDevice device = opened.get()) {
+                if (isAttached()) {
+                    action.visit(device);
+                }
+            }
         }
     }
 }

@@ -104,8 +104,9 @@ public final class NodeDisk {
     /** Writes all that is cached, and frees its loop device. Does nothing if it is not mounted. */
     void unmount() {
         try {
-            if (Files.exists(image)) {
-                DiskRelease.release(LoopDisk.below(List.of(image.toRealPath())));
+            Path disks = image.resolveSibling("");
+            if (Files.exists(disks)) { // the file itself may have been deleted
+                DiskRelease.release(LoopDisk.below(List.of(disks.toRealPath().resolve(image.getFileName()))));
             }
         } catch (IOException e) {
             throw failure("unmount", e);

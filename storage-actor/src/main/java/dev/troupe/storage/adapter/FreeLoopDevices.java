@@ -1,5 +1,6 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.host.file.LoopDevice;
 import dev.troupe.host.libc.Descriptor;
 import dev.troupe.host.libc.Libc;
 import java.io.IOException;

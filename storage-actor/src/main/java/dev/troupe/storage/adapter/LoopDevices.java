@@ -1,27 +1,19 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.host.file.LoopDevice;
 import dev.troupe.host.file.MountPoint;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 
-/**
- * Finds the loop devices of this node's files. Nodes in containers share the kernel's devices and have the same paths, so the path
- * that the kernel shows only selects the devices that are worth opening.
- */
+/** Finds the loop devices of this node's files. */
 final class LoopDevices {
     private LoopDevices() {}
-
-    interface Visitor {
-        void visit(LoopDevice device) throws IOException;
-    }
 
     static List<Path> of(Path image) throws IOException {
         List<Path> found = new ArrayList<>();
@@ -62,9 +54,9 @@ final class LoopDevices {
         FreeLoopDevices.renew();
     }
 
-    static void forEachOf(Path image, Visitor visitor) throws IOException {
+    static void forEachOf(Path image, LoopDevice.Visitor visitor) throws IOException {
         Path file = image.toRealPath();
-        forEach(shown -> Objects.equals(shown.getFileName(), file.getFileName()), device -> {
+        LoopDevice.forEach(shown -> Objects.equals(shown.getFileName(), file.getFileName()), device -> {
             if (device.has(file)) {
                 visitor.visit(device);
             }
@@ -75,11 +67,12 @@ final class LoopDevices {
     static void detachBelow(Path directory) throws IOException {
         Path real = Files.exists(directory) ? directory.toRealPath() : directory;
         List<Path> roots = possibleRoots(real);
-        forEach(shown -> shown.startsWith(real) || !filesFor(shown, roots, real).isEmpty(), device -> {
-            if (isBelow(device, roots, real)) {
-                device.detach();
-            }
-        });
+        LoopDevice.forEach(
+                shown -> shown.startsWith(real) || !filesFor(shown, roots, real).isEmpty(), device -> {
+                    if (isBelow(device, roots, real)) {
+                        device.detach();
+                    }
+                });
         FreeLoopDevices.renew();
     }
 
@@ -89,12 +82,11 @@ final class LoopDevices {
             return false;
         }
         for (Path file : filesFor(shown, roots, directory)) {
-            // An application may have put a symbolic link into its volume.
-            if (file.toRealPath().startsWith(directory) && device.has(file)) {
+            if (device.hasBelow(file, directory)) {
                 return true;
             }
         }
-        return shown.startsWith(directory) && device.wasOpenedBelow(nearestExisting(directory));
+        return device.hasFileBelow(directory);
     }
 
     /** Once a file's mount is gone, as after the restart of a container, the kernel shows its path from the root of that mount. */
@@ -117,27 +109,5 @@ final class LoopDevices {
                 .map(root -> Path.of(root.toString(), shown.toString()))
                 .filter(file -> file.startsWith(directory) && Files.isRegularFile(file))
                 .toList();
-    }
-
-    private static Path nearestExisting(Path directory) {
-        Path parent = directory.getParent();
-        return Files.exists(directory) || parent == null ? directory : nearestExisting(parent);
-    }
-
-    private static void forEach(Predicate<Path> isCandidate, Visitor visitor) throws IOException {
-        try (DirectoryStream<Path> loops = Files.newDirectoryStream(Path.of("/sys/block"), "loop*")) {
-            for (Path loop : loops) {
-                String name = String.valueOf(loop.getFileName());
-                if (LoopDevice.shownFile(name).filter(isCandidate).isEmpty()) {
-                    continue;
-                }
-                Optional<LoopDevice> opened = LoopDevice.open(name);
-                if (opened.isPresent()) {
-                    try (LoopDevice device = opened.get()) {
-                        visitor.visit(device);
-                    }
-                }
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.host.file.LoopDevice;
 import dev.troupe.host.process.Subprocess;
 import dev.troupe.storage.port.VolumeImages;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.troupe.storage.adapter;
 
+import dev.troupe.host.file.LoopDevice;
 import dev.troupe.host.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;
