@@ -10,6 +10,7 @@ import dev.troupe.protocol.usage.JavaOptions.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Changes the heap size of a container's JVM, in such a way that the JVM still starts (ADR 135). */
@@ -79,7 +80,7 @@ final class HeapEditor {
 
     /** Whether the template has an {@code -Xmx}, which a higher limit would not change. */
     boolean showsAnyHeap() {
-        return !template.maxima().isEmpty();
+        return !template.maxima().isEmpty() || !template.lookalikeMaxima().isEmpty();
     }
 
     /**
@@ -104,7 +105,8 @@ final class HeapEditor {
         if (heap == jvm.heap() && !diagnosed.isEmpty()) {
             return new Fields(Json.object());
         }
-        if (diagnosed.size() > 1) {
+        boolean mayBeOfChild = jvm.hasOthers() && template.lookalikeMaxima().contains(jvm.option());
+        if (diagnosed.size() > 1 || (diagnosed.size() == 1 && mayBeOfChild)) {
             return new Unsafe(
                     "several places in the template have this heap, and it is not known which one its JVM reads");
         }
@@ -144,7 +146,9 @@ final class HeapEditor {
         }
         boolean showsAnotherHeap =
                 template.maxima().stream().anyMatch(place -> !place.group().equals(JavaOptions.OVERRIDES));
-        if (showsAnotherHeap || template.mayBeOfSeveralJvms()) {
+        if (showsAnotherHeap
+                || !template.lookalikeMaxima().isEmpty()
+                || template.launches().areSeveral()) {
             return new Unsafe(
                     "the template does not show its JVM's heap, and " + variable + " could change other JVMs too");
         }
@@ -152,15 +156,17 @@ final class HeapEditor {
     }
 
     private Edit replace(Place maximum, long heap) {
-        List<Place> dependents = template.dependentsOf(maximum);
+        if (isShared(maximum)) {
+            return new Unsafe("it runs several JVMs, and " + maximum.group() + " would change all of them");
+        }
+        List<Place> dependents = dependentsOf(maximum);
         List<Change> changes = new ArrayList<>();
         dependents.forEach(place ->
                 follow(place, heap).ifPresent(option -> changes.add(new Change(place, List.of(option)))));
         boolean shrinks = heap < jvm.heap();
         boolean mustOverride = shrinks && !hiddenSizesFit(heap, dependents);
-        if (mustOverride
-                && !maximum.field().equals("command")
-                && !maximum.group().equals(variable)) {
+        boolean isInCommand = maximum.field().equals("command") && JvmLaunches.isCommandLine(maximum.group());
+        if (mustOverride && !isInCommand && !maximum.group().equals(variable)) {
             return new Unsafe("its JVM may have a larger -Xms or -XX:SoftMaxHeapSize that the template does not show");
         }
         boolean showsInitial = dependents.stream().anyMatch(place -> place.kind() == Kind.INITIAL);
@@ -178,6 +184,20 @@ final class HeapEditor {
         }
         changes.add(new Change(maximum, options));
         return new Fields(template.patch(changes));
+    }
+
+    private boolean isShared(Place place) {
+        return template.launches().reachesSeveral(place.group(), jvm.hasOthers());
+    }
+
+    /** The other sizes that the JVM with this {@code -Xmx} has got, and no other JVM. The samples may show that it lacks one. */
+    private List<Place> dependentsOf(Place maximum) {
+        Set<String> groups = template.launches().readWith(maximum.group());
+        long largestFloor = jvm.floor() > 0 ? jvm.floor() : jvm.option();
+        return template.dependents().stream()
+                .filter(place -> groups.contains(place.group()) && !isShared(place))
+                .filter(place -> !place.kind().isFloor() || place.bytes() <= largestFloor)
+                .toList();
     }
 
     /**

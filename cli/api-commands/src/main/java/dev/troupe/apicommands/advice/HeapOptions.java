@@ -10,7 +10,6 @@ import dev.troupe.protocol.usage.JavaOptions.Size;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,14 +18,13 @@ import java.util.stream.Stream;
  */
 final class HeapOptions {
     private static final List<String> LISTS = List.of("command", "args");
-    private static final Pattern JAVA = Pattern.compile("(?<![^\\s/;&|(])java(?!\\S)");
 
     /**
      * An option, and where it is.
      *
      * @param field {@code command}, {@code args} or {@code env}
      * @param index of the argument or the variable
-     * @param group the same for options that surely reach the same JVM: those of one variable, or those after one {@code java}
+     * @param group see {@link JvmLaunches}
      */
     record Place(String field, int index, String group, Size size) {
         Kind kind() {
@@ -36,40 +34,36 @@ final class HeapOptions {
         long bytes() {
             return size.bytes();
         }
-
-        boolean isInVariable() {
-            return field.equals("env");
-        }
     }
 
     /** The options that take a place. */
     record Change(Place place, List<String> options) {}
 
     private final JsonNode container;
+    private final JvmLaunches launches;
     private final List<Place> places = new ArrayList<>();
-    private long launches;
+
+    /** What only looks like an option of a JVM in this container, such as an argument of its program. It is never changed. */
+    private final List<Size> lookalikes = new ArrayList<>();
 
     HeapOptions(JsonNode container) {
         this.container = container;
-        for (String field : LISTS) {
+        this.launches = new JvmLaunches(container);
+        for (String field : List.of("command", "args", "env")) {
             for (int i = 0; i < container.path(field).size(); i++) {
-                String text = text(field, i);
-                for (Size size : JavaOptions.sizesIn(text)) {
-                    long launch = launches + launchesIn(text.substring(0, size.start()));
-                    places.add(new Place(field, i, "java " + launch, size));
-                }
-                launches += launchesIn(text);
-            }
-        }
-        for (int i = 0; i < container.path("env").size(); i++) {
-            for (Size size : JavaOptions.sizesIn(text("env", i))) {
-                places.add(new Place("env", i, Json.text(container.path("env").path(i), "name"), size));
+                addSizes(field, i);
             }
         }
     }
 
-    private static long launchesIn(String text) {
-        return JAVA.matcher(text).results().count();
+    private void addSizes(String field, int index) {
+        String text = text(field, index);
+        for (Size size : JavaOptions.sizesIn(text)) {
+            ShellWord word = new ShellWord(field, index, size.start(), text.substring(size.start(), size.end()));
+            launches.groupOf(word)
+                    .ifPresentOrElse(
+                            group -> places.add(new Place(field, index, group, size)), () -> lookalikes.add(size));
+        }
     }
 
     private String text(String field, int index) {
@@ -82,21 +76,21 @@ final class HeapOptions {
         return places.stream().filter(place -> place.kind() == Kind.MAXIMUM).toList();
     }
 
-    /** Whether the template shows signs of more than one JVM. */
-    boolean mayBeOfSeveralJvms() {
-        return launches > 1 || maxima().stream().map(Place::group).distinct().count() > 1;
+    /** The sizes of each {@code -Xmx} that is no option of a JVM here, though a program may pass it on to one. */
+    List<Long> lookalikeMaxima() {
+        return lookalikes.stream()
+                .filter(size -> size.kind() == Kind.MAXIMUM)
+                .map(Size::bytes)
+                .toList();
+    }
+
+    JvmLaunches launches() {
+        return launches;
     }
 
     /** The options other than {@code -Xmx}. */
     List<Place> dependents() {
         return places.stream().filter(place -> place.kind() != Kind.MAXIMUM).toList();
-    }
-
-    /** Those that reach the JVM of this {@code -Xmx}. */
-    List<Place> dependentsOf(Place maximum) {
-        return dependents().stream()
-                .filter(place -> !mayBeOfSeveralJvms() || place.group().equals(maximum.group()))
-                .toList();
     }
 
     Optional<JsonNode> variable(String name) {

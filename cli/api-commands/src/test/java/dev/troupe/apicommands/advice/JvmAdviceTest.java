@@ -110,6 +110,13 @@ final class JvmAdviceTest {
         {'args':['java A & java B']}                                 | other JVMs
         {'env':[{'name':'WEB_OPTS','value':'-Xmx1g'}]}               | other JVMs
         {'env':[{'name':'_JAVA_OPTIONS','valueFrom':{}}]}            | not in the template
+        {'command':['java','-jar','a.jar','-Xmx64m']}                | other JVMs
+        {'command':['java','-Dchild=-Xmx64m','A']}                   | other JVMs
+        {'args':['--executor-options','-Xmx64m']}                    | other JVMs
+        {'command':['run','--child','java -Xmx64m B']}               | other JVMs
+        {'command':['java','A','$(B)'],'env':[{'name':'B','value':'-Xmx64m'}]} | other JVMs
+        {'args':['java $H A & java $H B'],'env':[{'name':'H','value':'-Xmx64m'}]} | all of them
+        {'args':['java A & java B'],'env':[{'name':'JAVA_TOOL_OPTIONS','value':'-Xmx64m'}]} | all of them
         {'args':['$(HEAP)'],'env':[{'name':'HEAP','value':'-Xmx64m'}]} | no room
         """)
     void changesNothingWhereItMayDoHarm(String container, String reason) {
@@ -120,7 +127,7 @@ final class JvmAdviceTest {
     }
 
     private static HeapEditor.Edit doubled(String container) {
-        ObservedJvm jvm = new ObservedJvm(true, 64 * MIB, 64 * MIB, 0, 64 * MIB, 1, false, new HeapFit(0, 0));
+        ObservedJvm jvm = new ObservedJvm(true, 64 * MIB, 64 * MIB, 0, 64 * MIB, 0, false, new HeapFit(0, 0));
         return new HeapEditor(json(container), jvm).set(128 * MIB);
     }
 

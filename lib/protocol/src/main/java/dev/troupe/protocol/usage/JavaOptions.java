@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,7 +78,7 @@ public record JavaOptions(List<String> options) {
     public static JavaOptions of(List<String> arguments, Map<String, String> environment) {
         List<String> options = new ArrayList<>(words(environment.getOrDefault("JAVA_TOOL_OPTIONS", "")));
         options.addAll(words(environment.getOrDefault("JDK_JAVA_OPTIONS", "")));
-        options.addAll(optionsOfJvm(arguments));
+        options.addAll(arguments.subList(0, countBeforeProgram(arguments)));
         options.addAll(words(environment.getOrDefault(OVERRIDES, "")));
         return new JavaOptions(options);
     }
@@ -103,7 +102,8 @@ public record JavaOptions(List<String> options) {
         return of(words, environment);
     }
 
-    private static boolean isJava(String word) {
+    /** Whether a word names the launcher. */
+    public static boolean isJava(String word) {
         return word.equals("java") || word.endsWith("/java");
     }
 
@@ -160,19 +160,19 @@ public record JavaOptions(List<String> options) {
         return text.isBlank() ? List.of() : List.of(text.strip().split("\\s+"));
     }
 
-    private static List<String> optionsOfJvm(List<String> arguments) {
-        List<String> options = new ArrayList<>();
-        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
-            String argument = rest.next();
-            if (PROGRAM.contains(argument) || !(argument.startsWith("-") || argument.startsWith("@"))) {
+    /** How many of the arguments after {@code java} are options of the JVM, or their values. The others belong to the program. */
+    public static int countBeforeProgram(List<String> arguments) {
+        int count = 0;
+        while (count < arguments.size()) {
+            String argument = arguments.get(count);
+            if (PROGRAM.contains(argument)
+                    || argument.startsWith("--module=")
+                    || !(argument.startsWith("-") || argument.startsWith("@"))) {
                 break;
             }
-            options.add(argument);
-            if (TAKES_VALUE.matcher(argument).matches() && rest.hasNext()) {
-                rest.next();
-            }
+            count += TAKES_VALUE.matcher(argument).matches() ? 2 : 1;
         }
-        return options;
+        return Math.min(count, arguments.size());
     }
 
     private static Size size(MatchResult option) {
