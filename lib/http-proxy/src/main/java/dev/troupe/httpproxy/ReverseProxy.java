@@ -91,7 +91,7 @@ public final class ReverseProxy {
             boolean metered) {
         Consumer<HttpConnection> notice = connection -> {
             // A response has no time limit once it has begun, and the backend's machine can lose power.
-            TcpKeepAlive.notice(connection);
+            LostPeerWatch.start(connection);
             if (metered) {
                 ConnectionMeter.notice(connection);
             }

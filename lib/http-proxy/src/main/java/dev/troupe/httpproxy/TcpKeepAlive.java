@@ -18,7 +18,10 @@ import jdk.net.ExtendedSocketOptions;
 public final class TcpKeepAlive {
     private static final int IDLE_SECONDS = 15;
     private static final int INTERVAL_SECONDS = 5;
-    private static final int PROBES = 3;
+
+    /** A connection ends after a minute of silence, and survives an outage of 40 seconds whenever that begins. */
+    private static final int PROBES = 9;
+
     private static final int FAREWELL_SECONDS = 2;
 
     private TcpKeepAlive() {}

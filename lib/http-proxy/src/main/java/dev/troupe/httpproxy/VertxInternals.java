@@ -15,6 +15,7 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.StreamPriority;
+import io.vertx.core.http.impl.UnpooledHttpClientConnection;
 import io.vertx.core.http.impl.http2.Http2Connection;
 import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
@@ -36,7 +37,8 @@ public final class VertxInternals {
 
     /** The channel of a socket or connection; null if it has none of its own. */
     public static @Nullable Channel findChannel(Object connection) {
-        return connection instanceof ConnectionBase base ? base.channel() : null;
+        Object actual = connection instanceof UnpooledHttpClientConnection wrapper ? wrapper.unwrap() : connection;
+        return actual instanceof ConnectionBase base ? base.channel() : null;
     }
 
     /** The place of Vert.x's own handler in the connection's pipeline. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Authority;
 import dev.troupe.api.Json;
+import dev.troupe.httpproxy.LostPeerWatch;
 import dev.troupe.httpserver.DialFailure;
 import dev.troupe.kubeletapi.stream.StreamTarget;
 import io.vertx.core.Future;
@@ -70,7 +71,9 @@ final class EndpointRequests {
                 .setHost(target.host())
                 .setPort(target.port())
                 .setSsl(true);
-        return client.connect(node).recover(failure -> Future.failedFuture(unreachable(target, failure)));
+        return client.connect(node)
+                .onSuccess(LostPeerWatch::start)
+                .recover(failure -> Future.failedFuture(unreachable(target, failure)));
     }
 
     private Future<HttpClientResponse> request(

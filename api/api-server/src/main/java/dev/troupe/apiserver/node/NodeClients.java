@@ -1,9 +1,9 @@
 package dev.troupe.apiserver.node;
 
 import dev.troupe.authentication.Tls;
+import dev.troupe.httpproxy.LostPeerWatch;
 import dev.troupe.httpproxy.ProxySettings;
 import dev.troupe.httpproxy.ReverseProxy;
-import dev.troupe.httpproxy.TcpKeepAlive;
 import dev.troupe.kubeletapi.NodeTrust;
 import dev.troupe.kubeletapi.stream.Dialer;
 import dev.troupe.kubeletapi.stream.PodAccess;
@@ -91,7 +91,7 @@ public final class NodeClients {
                         .compose(socket -> NodePeer.check(socket.sslSession(), node.name())
                                 .onFailure(stranger -> socket.close())
                                 .map(socket))
-                        .onSuccess(TcpKeepAlive::notice);
+                        .onSuccess(LostPeerWatch::start);
         };
     }
 
