@@ -37,7 +37,10 @@ class ITVolumesOfFormats {
         "5,node-2,imported,six orders",
         "6,node-1,data,one order",
         "6,node-1,pooled,three orders",
-        "6,node-1,plain,four orders"
+        "6,node-1,plain,four orders",
+        "7,node-1,data,one order",
+        "7,node-1,pooled,three orders",
+        "7,node-1,plain,four orders"
     })
     void aPodReadsWhatWasWritten(int format, String node, String claim, String orders) throws IOException {
         Path state = unpack(format, node);
@@ -65,7 +68,9 @@ class ITVolumesOfFormats {
         "5,Snapshot,two orders",
         "5,Standby,three orders",
         "6,Snapshot,two orders",
-        "6,Standby,three orders"
+        "6,Standby,three orders",
+        "7,Snapshot,two orders",
+        "7,Standby,three orders"
     })
     void aCopyBecomesAVolume(int format, String purpose, String orders) throws IOException {
         VolumeCopy copy = new VolumeCopy(find(format, "/spec/purpose", purpose));

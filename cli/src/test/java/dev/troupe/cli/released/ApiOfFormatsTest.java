@@ -17,7 +17,7 @@ class ApiOfFormatsTest {
     @Test
     void everyPathVerbAndFieldIsStillThere() throws IOException {
         TreeSet<String> then;
-        try (InputStream in = new GZIPInputStream(new StoredData(6).open("openapi-v2.json.gz"))) {
+        try (InputStream in = new GZIPInputStream(new StoredData(7).open("openapi-v2.json.gz"))) {
             then = interfaces(Json.read(in.readAllBytes()));
         }
         assertThat(then).hasSizeGreaterThan(1_000);

@@ -35,7 +35,7 @@ class CommandLineOfFormatsTest {
     }
 
     static List<Help> helps() throws IOException {
-        try (InputStream in = new StoredData(6).open("command-line.txt")) {
+        try (InputStream in = new StoredData(7).open("command-line.txt")) {
             return SECTION.matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .results()
                     .map(section -> new Help(section.group(1), section.group(2)))
@@ -52,9 +52,7 @@ class CommandLineOfFormatsTest {
         arguments.add("--help");
         Terminal.Outcome now = Terminal.run(arguments);
         assertThat(now.exitCode()).isZero();
-        TreeSet<String> options = words(OPTION, then.text());
-        options.remove("--ignore-pool"); // it only allowed a rollback to a version that is refused now
-        assertThat(words(OPTION, now.output())).containsAll(options);
+        assertThat(words(OPTION, now.output())).containsAll(words(OPTION, then.text()));
         assertThat(words(COMMAND, now.output())).containsAll(words(COMMAND, then.text()));
     }
 

@@ -53,7 +53,9 @@ class ITDataOfFormats {
         "5,node-1,921",
         "5,node-3,921",
         "6,node-1,953",
-        "6,node-3,953"
+        "6,node-3,953",
+        "7,node-1,999",
+        "7,node-3,999"
     })
     void aMemberIsRecoveredFromItsDatabaseAndLog(int format, String node, long shipped) throws Exception {
         StoredData data = unpack(format);
@@ -82,7 +84,7 @@ class ITDataOfFormats {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5, 6})
+    @ValueSource(ints = {3, 4, 5, 6, 7})
     void theBackupRestoresWhole(int format) throws Exception {
         StoredData data = unpack(format);
         data.restoreBackup(directory);
@@ -90,7 +92,7 @@ class ITDataOfFormats {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4, 5, 6})
+    @ValueSource(ints = {3, 4, 5, 6, 7})
     void thePlaceRestoresWhole(int format) throws Exception {
         StoredData data = unpack(format);
         BackupKey key = BackupKey.ofCluster(cluster.resolve("pki"));
@@ -111,7 +113,9 @@ class ITDataOfFormats {
         "5,pooled,three orders",
         "5,second,five orders",
         "6,data,one order",
-        "6,pooled,three orders"
+        "6,pooled,three orders",
+        "7,data,one order",
+        "7,pooled,three orders"
     })
     void thePlaceHasTheVolume(int format, String claim, String orders) throws IOException {
         unpack(format);

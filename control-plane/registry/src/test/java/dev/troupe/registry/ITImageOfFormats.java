@@ -21,7 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** An image that was pushed to a release is pulled from a node's files, and from the backups. */
 class ITImageOfFormats {
     @ParameterizedTest
-    @CsvSource({"4,node-1/registry", "4,place", "5,node-1/registry", "5,place", "6,node-1/registry"})
+    @CsvSource({
+        "4,node-1/registry",
+        "4,place",
+        "5,node-1/registry",
+        "5,place",
+        "6,node-1/registry",
+        "7,node-1/registry",
+        "7,place"
+    })
     void theTagLeadsToTheLayer(int format, String source, @TempDir Path directory) throws Exception {
         Path data = Path.of("../../cli/src/test/resources/format-" + format);
         Subprocess.output("tar", "-xJf", data + "/cluster.tar.xz", "-C", directory.toString(), "pki", source);

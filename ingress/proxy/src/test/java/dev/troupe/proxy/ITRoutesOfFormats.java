@@ -23,7 +23,11 @@ class ITRoutesOfFormats {
     private final RouteTables tables = new RouteTables();
 
     @ParameterizedTest
-    @CsvSource({"5,10.213.24.11,10.17.2.5,10.17.3.4", "6,10.213.151.11,10.17.1.7,10.17.2.4"})
+    @CsvSource({
+        "5,10.213.24.11,10.17.2.5,10.17.3.4",
+        "6,10.213.151.11,10.17.1.7,10.17.2.4",
+        "7,10.213.159.11,10.17.2.5,10.17.3.5"
+    })
     void requestsFindTheirIngressAndItsPods(int format, String node, String firstPod, String secondPod)
             throws IOException {
         Path file = Path.of("../../cli/src/test/resources/format-" + format + "/routes.jsonl");

@@ -20,7 +20,8 @@ class ITLogsOfFormats {
     @CsvSource({
         "4,2027-01-02T00:00:00Z,7c4ce422-74b7-4794-86c5-d50579af9abb",
         "5,2027-01-04T00:00:00Z,3563ec4d-985f-472e-bcc2-c3c01e9f1153",
-        "6,2027-01-06T00:00:00Z,84891785-eefb-4108-862a-56c0afd29a76"
+        "6,2027-01-06T00:00:00Z,84891785-eefb-4108-862a-56c0afd29a76",
+        "7,2027-01-11T00:00:00Z,9629bb48-d1a9-4e45-8bed-db1cf5eadbec"
     })
     void theLinesAreFoundByTheirWorkloadAndPod(int format, Instant nextDay, String podUid, @TempDir Path directory)
             throws IOException {

@@ -49,6 +49,14 @@ class ITUsageOfFormats {
                         "CONTAINER c 2027-01-05T15:00:00Z MILLIS=119003 CPU_MICROS=27843 MEMORY_BYTES=290816");
     }
 
+    @Test
+    void aPodOfFormat7HasItsReadings() throws IOException {
+        assertThat(hoursOfWriter(7))
+                .containsExactlyInAnyOrder(
+                        "CLAIM pooled 2027-01-10T01:00:00Z MILLIS=70481 VOLUME_BYTES=169984 FLUSHES=1 FLUSH_MILLIS=2",
+                        "CONTAINER c 2027-01-10T01:00:00Z MILLIS=78086 CPU_MICROS=22786 MEMORY_BYTES=266240");
+    }
+
     private List<String> hoursOfWriter(int format) throws IOException {
         String data = "../../cli/src/test/resources/format-" + format + "/cluster.tar.xz";
         Subprocess.output("tar", "-xJf", data, "-C", directory.toString(), "node-1/pods/usage");

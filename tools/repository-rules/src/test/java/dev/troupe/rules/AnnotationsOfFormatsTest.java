@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 /** Every annotation that users of the last release could set is still read on the same kinds, and takes the same values. */
 class AnnotationsOfFormatsTest {
     @ParameterizedTest(name = "{0}")
-    @CsvFileSource(resources = "/format-6/annotations.txt", delimiter = '|')
+    @CsvFileSource(resources = "/format-7/annotations.txt", delimiter = '|')
     void itKeepsItsKindsAndValues(String keys, String kinds, String values) {
         for (String key : keys.split(" ", -1)) {
             Row now = TroupeAnnotations.find(key).orElseThrow();

@@ -10,7 +10,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -20,35 +19,23 @@ import org.junit.jupiter.api.Test;
 /** Every setting of the last release is still read under its name, and has the same default. */
 class SettingsOfFormatsTest {
     /** Defaults that were changed on purpose, with their current values. A line here is a line in the CHANGELOG. */
-    private static final Map<String, Object> CHANGED = Map.of(
-            "troupe.node.seccomp-default",
-            true,
-            "troupe.registry.keep-newest-tags",
-            "all",
-            "troupe.registry.backup",
-            true,
-            "troupe.api.event-loops",
-            0,
-            "troupe.api.default-toleration-seconds",
-            300,
-            "troupe.certificates.private-domains",
-            List.of("localhost", "local", "internal", "lan", "home.arpa", "svc", "onion", "fritz.box", "unknown-tld"));
+    private static final Map<String, Object> CHANGED = Map.of();
 
     private final Config now = ConfigFactory.defaultReference();
 
-    /** Users' settings; Pekko's plugins and dispatchers are internal, and so was {@code troupe.fork}. */
+    /** Users' settings; Pekko's plugins and dispatchers are internal. */
     private static Map<String, ConfigValue> releasedSettings() {
         Map<String, ConfigValue> settings = new TreeMap<>();
         ConfigFactory.parseReader(new InputStreamReader(
                         Objects.requireNonNull(
-                                SettingsOfFormatsTest.class.getResourceAsStream("/format-6/reference.conf")),
+                                SettingsOfFormatsTest.class.getResourceAsStream("/format-7/reference.conf")),
                         StandardCharsets.UTF_8))
                 .resolve()
                 .entrySet()
                 .forEach(setting -> settings.put(setting.getKey(), setting.getValue()));
         settings.keySet()
                 .removeIf(path -> !path.startsWith("troupe.")
-                        || path.matches("troupe\\.(fork|journal|snapshot|object-store|lease\\.dispatcher).*"));
+                        || path.matches("troupe\\.(journal|snapshot|object-store|lease\\.dispatcher).*"));
         return settings;
     }
 

@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The guard knows the rollout that a release was watching, and sees no further change in it. */
 class ITGuardOfFormats {
     @ParameterizedTest
-    @ValueSource(ints = {4, 5, 6})
-    void theNotesDescribeTheWorkloadAsItIs(int format) throws IOException {
+    @CsvSource({"4,true", "5,true", "6,true", "7,false"})
+    void theNotesDescribeTheWorkloadAsItIs(int format, boolean notesAllSecrets) throws IOException {
         InMemoryCluster cluster = new InMemoryCluster(new ManualClock());
         Json.read(Files.readAllBytes(Path.of("../cli/src/test/resources/format-" + format + "/live.json")))
                 .path("items")
@@ -38,6 +38,7 @@ class ITGuardOfFormats {
         ResourceKey key = new ResourceKey(Resources.DEPLOYMENTS, "shop", "web");
         GuardedWorkload web = new GuardedWorkload(cluster.find(key).orElseThrow());
         Map<String, String> configs = web.references().stream()
+                .filter(config -> notesAllSecrets || config.resource().equals(Resources.CONFIG_MAPS))
                 .collect(Collectors.toMap(
                         ConfigContent::name,
                         config -> ConfigContent.digest(cluster.find(config).orElseThrow())));
