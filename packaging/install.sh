@@ -17,7 +17,7 @@ if dpkg-query -S "$target/troupe" >/dev/null 2>&1 || rpm -qf "$target/troupe" >/
 fi
 
 # The oldest release that may run beside this one. PackageScriptsTest ties it to the program.
-oldest=0.4.0
+oldest=0.5.0
 for jar in "$target"/cli-[0-9]*.jar; do
   [ -e "$jar" ] || continue
   if ! { echo "cli-$oldest" && basename "$jar" .jar; } | sort -CV && systemctl is-active --quiet troupe 2>/dev/null; then

@@ -2,9 +2,9 @@
 # The commands test, lint and check-web-page. checkout.sh reads this file.
 
 # The commits from which the upgrade tests start: node by node, with all nodes stopped, and to be refused.
-last_release=9c8b045f1383325219fb9a9fb6dc4ab9d389aa30
+last_release=343fd09a4a9e71841c99f0b30d0e112554d2981f
 older_release=2583d08179a7264be8ccac24bb85365c67eeeb63
-refused_release=c6a1c347e96a02a4853250ea02db5b659534bb2f
+refused_release=9c8b045f1383325219fb9a9fb6dc4ab9d389aa30
 
 conda_gradle='gradle-9.3.1-h707e725_0'
 conda_gradle_sha256=b6a6e817bec22eef67e046b4b4f6cf023cabafd8b20a8872b6bcfe66967b3299

@@ -31,7 +31,7 @@ cp -al %{tree}/. %{buildroot}
 
 %pre
 # The oldest release that may run beside this one. PackageScriptsTest ties it to the program.
-oldest=0.4.0
+oldest=0.5.0
 for jar in /usr/lib/troupe/cli-[0-9]*.jar; do
   [ -e "$jar" ] || continue
   if ! { echo "cli-$oldest" && basename "$jar" .jar; } | sort -CV && systemctl is-active --quiet troupe 2>/dev/null; then

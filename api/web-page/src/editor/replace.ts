@@ -31,7 +31,6 @@ function withNewStatus({ base, text }: Draft, theirs: string): string | null {
  * @returns the answer, or the object as it is now if somebody else has changed it
  */
 export async function replace(api: Api, path: string, draft: Draft, onlyCheck: boolean): Promise<Accepted | { theirs: string }> {
-  // A node without ClusterFeature.AFTER_0_4 would accept the text, and drop all after its first document.
   if (documents(draft.text).length > 1) {
     throw new Refusal(400, "This tab edits one object, but a line with --- begins another. Use Create for new objects.");
   }

@@ -102,7 +102,6 @@ function UndoDialog({ first, outcome, onClose }: { first: UndoOptions; outcome?:
     void call(options, plan);
   };
   const setDeleteData = (isOn: boolean) => {
-    // A control node without ClusterFeature.AFTER_0_4 refuses the option, so it is sent only if it is set.
     const next = { ...options, deleteData: isOn || undefined };
     setOptions(next);
     setAnswer(null);

@@ -127,7 +127,7 @@ final class ControlNodesUnderTest implements AutoCloseable {
                         unused(NodeAccess.class),
                         unused(ImageStore.class),
                         Optional.empty(),
-                        new NodeUpgrades(directory, directory, directory, unused(Installer.class)),
+                        new NodeUpgrades(directory, directory, unused(Installer.class)),
                         unused(KubeletReviews.class),
                         cluster,
                         clock)

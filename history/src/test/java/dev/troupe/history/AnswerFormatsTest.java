@@ -101,7 +101,7 @@ class AnswerFormatsTest {
                 "fields":[{"path":"data.a","before":null,"after":""},{"path":"data.b","before":1.5,\
                 "after":null},{"path":"data.c","before":"x"},{"path":"data.d","after":[]}],"origin":"person",\
                 "people":["ann"]}
-                {"head":10,"compacted":3,"filtered":true,"from":7,"to":8}
+                {"head":10,"compacted":3,"from":7,"to":8}
                 {"change":"removed","resource":"configmaps","namespace":"a","name":"again","before":7,\
                 "origin":"person","people":["cem"]}
                 """);

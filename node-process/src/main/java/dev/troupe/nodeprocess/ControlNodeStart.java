@@ -310,7 +310,6 @@ final class ControlNodeStart {
         SecretKeyRenewal rotation = new SecretKeyRenewal(
                 new ControlCaRotation(certificates, layer.access().cipher(), layer.objects(), clock),
                 node.pki(),
-                layer.feed(),
                 layer.persistence()::renewSecretKey,
                 layer.persistence().secretEncryption());
         rotation.start(system.getWhenTerminated());

@@ -383,7 +383,7 @@ final class NodeRuntime {
     /** Starts to serve a kubelet's API. */
     KubeletServer startEndpoint(NodeTrust link, KubeletReviews reviews, ChangeFeed feed, InstantSource clock)
             throws InterruptedException, TimeoutException {
-        NodeUpgrades upgrades = new NodeUpgrades(node.data(), node.pki(), node.readyFile(), new SystemdInstaller());
+        NodeUpgrades upgrades = new NodeUpgrades(node.data(), node.readyFile(), new SystemdInstaller());
         return StartStep.await(KubeletServer.start(
                         node.address(),
                         link,

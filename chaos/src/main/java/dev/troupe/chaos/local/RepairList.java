@@ -30,7 +30,7 @@ final class RepairList {
      * The content of the file.
      *
      * @param pid of the process that runs the scenario
-     * @param startTicks when that process started, in clock ticks since the boot; null in a file of 0.4.0
+     * @param startTicks when that process started, in clock ticks since the boot; null if the cluster was stopped
      * @param namespace that the run has created for its clients
      */
     record Content(long pid, @Nullable String startTicks, String namespace, List<Entry> damage) {
@@ -45,7 +45,7 @@ final class RepairList {
                 boolean isRun = command.contains("\0chaos\0run\0")
                         || command.contains("\0chaos\0serve\0")
                         || command.contains("\0test-host\0");
-                return isRun && (startTicks == null || startTicks.equals(startTicksOf(pid)));
+                return isRun && startTicksOf(pid).equals(startTicks);
             } catch (IOException gone) {
                 return false;
             }

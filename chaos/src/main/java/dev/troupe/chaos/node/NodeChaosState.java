@@ -2,7 +2,6 @@ package dev.troupe.chaos.node;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The state of fault injection on a node, as the node reports it.
@@ -11,11 +10,11 @@ import java.util.Objects;
  * @param longestMillis how long one may last
  * @param broken whether a fault of the whole node has not ended yet
  * @param failure why the last such fault has not happened; empty if it has
- * @param faults the names of those that it knows; empty for a node of an older version
+ * @param faults the names of those that it knows
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeChaosState(boolean enabled, long longestMillis, boolean broken, String failure, List<String> faults) {
     public NodeChaosState {
-        faults = List.copyOf(Objects.requireNonNullElse(faults, List.of()));
+        faults = List.copyOf(faults);
     }
 }

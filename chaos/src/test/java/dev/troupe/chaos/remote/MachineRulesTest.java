@@ -37,9 +37,9 @@ class MachineRulesTest {
     }
 
     @Test
-    void aNodeOfTheLastReleaseTakesOnlyTheFaultsOfTheApi() {
+    void aNodeGetsNoFaultThatItDoesNotKnow() {
         JsonNode answer = Json.read("""
-                {"enabled": true, "longestMillis": 60000, "broken": false, "failure": "", "holdsPodFaults": true}""");
+                {"enabled": true, "longestMillis": 60000, "broken": false, "failure": "", "faults": ["crash-node"]}""");
         MachineRules rules = new MachineRules(Map.of("m1", Json.as(answer, NodeChaosState.class)));
         List<ScheduledFault> faults = Scenarios.parse(
                         "faults: [{action: drain-node, node: m1}, {action: pause-node, node: m1}]")

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,11 @@ public final class TestHostCommand implements Callable<Integer> {
     @Option(names = "--home", required = true, description = "What runs have in common.")
     private Path home = Path.of("");
 
-    @Option(names = "--library", description = "The version of the JUnit library, which must be that of this program.")
-    private @Nullable String library;
+    @Option(
+            names = "--library",
+            required = true,
+            description = "The version of the JUnit library, which must be that of this program.")
+    private String library = "";
 
     @Option(names = "--starter", required = true, description = "The process id of the first JVM of the tests.")
     private long starter;
@@ -98,16 +100,11 @@ public final class TestHostCommand implements Callable<Integer> {
                 new TestRun(runName, members, Duration.ofSeconds(keepSeconds)), terms, InstantSource.system());
     }
 
-    /**
-     * The library of the last release is the only one that does not tell its version. The option can be required once
-     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4} goes.
-     */
     private void checkLibrary() {
-        String theirs = Objects.requireNonNullElse(library, "0.4.0");
         String own = TroupeVersion.TEXT.split("\\+", -1)[0];
-        if (!theirs.equals(own)) {
+        if (!library.equals(own)) {
             throw new IllegalArgumentException(
-                    "troupe-junit " + theirs + " cannot use Troupe " + own + "; use the same version of both");
+                    "troupe-junit " + library + " cannot use Troupe " + own + "; use the same version of both");
         }
     }
 

@@ -40,6 +40,9 @@ final class JoinClient {
 
     private static final Pattern KUBERNETES_MINOR = Pattern.compile("\"minor\"\\s*:\\s*\"(\\d{1,9})");
 
+    /** Troupe 0.4.0 reports the same Kubernetes as the oldest release, but refuses every newer machine with these words. */
+    private static final String REFUSAL_OF_0_4 = "this machine has Troupe 0.1.0";
+
     private final ServerAddress server;
     private final BootstrapToken token;
     private final Set<PublicKeyHash> hashes;
@@ -104,6 +107,9 @@ final class JoinClient {
         if (LATER.contains(response.status())) {
             throw new NotYet(refusal(response), null);
         }
+        if (response.text().contains(REFUSAL_OF_0_4)) {
+            throw retiredCluster();
+        }
         if (response.status() != CREATED) {
             throw new IOException(refusal(response));
         }
@@ -144,9 +150,13 @@ final class JoinClient {
     private void refuseRetired(String version) throws RetiredCluster {
         Matcher minor = KUBERNETES_MINOR.matcher(version);
         if (minor.find() && Integer.parseInt(minor.group(1)) < OldestRelease.KUBERNETES_MINOR) {
-            throw new RetiredCluster("the cluster at " + server + " runs " + OldestRelease.OLDER
-                    + ", or is no Troupe cluster; upgrade it before this machine joins. " + OldestRelease.WAY);
+            throw retiredCluster();
         }
+    }
+
+    private RetiredCluster retiredCluster() {
+        return new RetiredCluster("the cluster at " + server + " runs " + OldestRelease.OLDER
+                + ", or is no Troupe cluster; upgrade it before this machine joins. " + OldestRelease.WAY);
     }
 
     private String reason(IOException failure) {

@@ -47,10 +47,10 @@ class PackageScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "0.1.0, true, true",
-        "0.3.0+1.gabc, true, true",
-        "0.3.0, false, false",
-        "0.4.0, true, false",
-        "0.4.0+1.gabc, true, false",
+        "0.4.0+1.gabc, true, true",
+        "0.4.0, false, false",
+        "0.5.0, true, false",
+        "0.5.0+1.gabc, true, false",
         "0.10.0, true, false"
     })
     void refusesOnlyAnOlderNodeThatRuns(String installed, boolean nodeRuns, boolean isRefused) throws IOException {

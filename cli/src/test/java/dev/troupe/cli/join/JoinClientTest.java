@@ -49,8 +49,15 @@ class JoinClientTest {
 
         assertThatThrownBy(() -> join(36))
                 .hasMessageContainingAll(
-                        "runs a Troupe older than 0.4.0", "Stop all nodes", "or upgrade node by node to 0.4.0 first");
+                        "runs a Troupe older than 0.5.0", "Stop all nodes", "or upgrade node by node to 0.5.0 first");
         assertThat(answers).hasSize(1);
+    }
+
+    @Test
+    void aRetiredClusterWithTheSameKubernetesIsKnownByItsRefusal() {
+        answers.add(ApiException.badRequest("this machine has Troupe 0.1.0; install the cluster's version on it."));
+
+        assertThatThrownBy(() -> join(37)).hasMessageContaining("runs a Troupe older than 0.5.0");
     }
 
     /** Asks a server that reports this minor version of Kubernetes, and which refuses with the next of {@link #answers}. */

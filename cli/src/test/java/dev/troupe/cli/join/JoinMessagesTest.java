@@ -27,11 +27,9 @@ class JoinMessagesTest {
                         "",
                         ClusterVersion.UNDECLARED));
 
-        ObjectNode ofLastRelease = ((ObjectNode) sample.deepCopy()).put("followsNetwork", true);
-        assertThat(JoinRequest.read(ofLastRelease).version()).isEqualTo(new ClusterVersion(6));
-
         JoinRequest present = new JoinRequest("w1", request.roles(), request.addresses(), request.certificateRequest());
-        assertThat(present.toJson()).isEqualTo(ofLastRelease.put("clusterVersion", ClusterVersion.CURRENT.number()));
+        assertThat(present.toJson())
+                .isEqualTo(((ObjectNode) sample).put("clusterVersion", ClusterVersion.CURRENT.number()));
         assertThat(JoinRequest.read(present.toJson())).isEqualTo(present);
     }
 

@@ -2,13 +2,12 @@ package dev.troupe.backup;
 
 import dev.troupe.backup.store.Store;
 import dev.troupe.host.file.DurableFiles;
+import dev.troupe.protocol.node.ClusterFeature;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -25,15 +24,12 @@ import java.util.regex.Pattern;
  * attempt has begun by then, all later ones will adopt this draft, and it may become the repository.
  */
 final class RepositoryCreation {
-    /** The time at the start makes a node of 0.4.0 wait. */
+    /** Nodes without {@link ClusterFeature#AFTER_0_5} need the number at the start, which means nothing. */
     private static final Pattern ATTEMPT = Pattern.compile("\\d+-attempt-\\d{9}-[0-9a-f-]{36}(\\.draft|\\.part)?");
 
     private static final String INFIX = "-attempt-";
     private static final String DRAFT = ".draft";
     private static final int NUMBER_DIGITS = 9;
-
-    /** A node of 0.4.0 runs {@code restic init} in the target and leaves no draft, so it must be waited for. */
-    private static final Duration LONGEST_INIT = Duration.ofMinutes(10);
 
     private final Store store;
     private final String directory;
@@ -46,14 +42,10 @@ final class RepositoryCreation {
     }
 
     /** @param fresh is used unless an earlier attempt has left a draft */
-    void run(RepositoryDraft fresh, Instant now) throws IOException {
-        String own = nextAttempt(now);
+    void run(RepositoryDraft fresh) throws IOException {
+        String own = nextAttempt();
         put(attempts + '/' + own, new byte[0]);
         List<String> files = store.list(attempts, "");
-        if (files.stream().anyMatch(file -> isRecentInit(file, now))) {
-            store.delete(attempts + '/' + own);
-            throw anotherNode();
-        }
         if (mayContinue(own, files)) {
             RepositoryDraft draft = latestDraft(files).orElse(fresh);
             put(attempts + '/' + own + DRAFT, draft.text().getBytes(StandardCharsets.UTF_8));
@@ -66,11 +58,11 @@ final class RepositoryCreation {
         }
     }
 
-    private String nextAttempt(Instant now) throws IOException {
+    private String nextAttempt() throws IOException {
         List<String> earlier = inOrder(store.list(attempts, ""));
         int last =
                 earlier.isEmpty() ? 0 : Integer.parseInt(rank(earlier.getLast()).substring(0, NUMBER_DIGITS));
-        return String.format(Locale.ROOT, "%d%s%09d-%s", now.getEpochSecond(), INFIX, last + 1, UUID.randomUUID());
+        return String.format(Locale.ROOT, "0%s%09d-%s", INFIX, last + 1, UUID.randomUUID());
     }
 
     /**
@@ -136,16 +128,9 @@ final class RepositoryCreation {
                 .toList();
     }
 
-    /** The name without its time, since the nodes' clocks may differ. */
+    /** The name from the attempt's own number on. */
     private static String rank(String file) {
         return file.substring(file.indexOf(INFIX) + INFIX.length());
-    }
-
-    private static boolean isRecentInit(String file, Instant now) {
-        String seconds = file.replaceFirst("-.*", "");
-        return !file.contains(INFIX)
-                && seconds.matches("\\d{1,12}")
-                && Math.abs(now.getEpochSecond() - Long.parseLong(seconds)) < LONGEST_INIT.toSeconds();
     }
 
     private IOException anotherNode() {

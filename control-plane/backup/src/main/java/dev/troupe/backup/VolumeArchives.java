@@ -116,7 +116,7 @@ public final class VolumeArchives implements VolumeArchive {
             return;
         }
         if (!exists) {
-            volumes.create(clock.instant());
+            volumes.create();
         }
         DurableFiles.createDirectories(own);
         DurableFiles.write(seen, DurableFiles.Access.PRIVATE, "");

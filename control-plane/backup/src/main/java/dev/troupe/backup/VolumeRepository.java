@@ -67,8 +67,8 @@ public final class VolumeRepository {
     }
 
     /** Does no harm if another node creates it at the same time, or has died while it did. */
-    void create(Instant now) throws IOException {
-        new RepositoryCreation(store, directory).run(RepositoryDraft.generate(restic.key()), now);
+    void create() throws IOException {
+        new RepositoryCreation(store, directory).run(RepositoryDraft.generate(restic.key()));
     }
 
     /** Fails unless restic can open the repository and write a lock into it. */

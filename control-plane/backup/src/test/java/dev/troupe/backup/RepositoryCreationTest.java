@@ -1,10 +1,8 @@
 package dev.troupe.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.troupe.backup.store.Store;
-import dev.troupe.testkit.ManualClock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
@@ -23,9 +20,8 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that die or stall at each of their requests to the target. The clock stands still, so nobody can have waited. */
+/** Nodes that die or stall at each of their requests to the target. */
 class RepositoryCreationTest {
-    private static final Instant NOW = ManualClock.START;
     private static final int MORE_THAN_ALL_REQUESTS = 22;
 
     private final Map<String, String> files = new TreeMap<>();
@@ -55,24 +51,6 @@ class RepositoryCreationTest {
                 assertOneRepository();
             }
         }
-    }
-
-    @Test
-    void aNodeOfTheLastReleaseIsWaitedForAndItsKeyIsReplaced() throws IOException {
-        files.put("volumes-init/" + NOW.getEpochSecond() + "-other", "");
-        files.put("volumes/keys/f", "key f");
-        assertThatThrownBy(() -> create("a", _ -> true)).hasMessageStartingWith("another control node is creating");
-        assertThat(files).hasSize(2).containsKey("volumes/keys/f");
-
-        new RepositoryCreation(new Target(_ -> true), "volumes").run(draft("a"), NOW.plusSeconds(600));
-        assertOneRepository();
-    }
-
-    @Test
-    void anAttemptBeginsWithTheTimeThatTheLastReleaseReads() {
-        attempt("a", diesAt(2));
-
-        assertThat(files.keySet()).singleElement().asString().startsWith("volumes-init/" + NOW.getEpochSecond() + '-');
     }
 
     private void emptyTarget() {
@@ -109,7 +87,7 @@ class RepositoryCreationTest {
     }
 
     private void create(String node, IntPredicate isAlive) throws IOException {
-        new RepositoryCreation(new Target(isAlive), "volumes").run(draft(node), NOW);
+        new RepositoryCreation(new Target(isAlive), "volumes").run(draft(node));
     }
 
     private static RepositoryDraft draft(String node) {

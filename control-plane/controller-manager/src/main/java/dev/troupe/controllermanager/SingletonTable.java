@@ -28,7 +28,6 @@ import dev.troupe.protocol.controller.Controller;
 import dev.troupe.protocol.history.ClusterHistory;
 import dev.troupe.protocol.history.KeepSettings;
 import dev.troupe.protocol.metrics.ResourceMetrics;
-import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.object.ControlNodeCipher;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.resource.ControllerActivator;
@@ -244,7 +243,7 @@ public final class SingletonTable {
                 config.getInt("troupe.api.port"), node == null ? null : node.activeNode(), context);
     }
 
-    /** The recorder is a child, because nodes without {@link ClusterFeature#AFTER_0_4} would not host a singleton of its own. */
+    /** The recorder is a child, because a new singleton would need a gate for older control nodes (ADR 101). */
     private Behavior<?> binder(Controller.Context context) {
         if (node == null) {
             return PersistentVolumeBinder.create(context);

@@ -94,7 +94,7 @@ public final class HistoryHandler {
         visible.listing(selection);
         line(
                 out,
-                parts.withMissing(head(extent, query), revision, revision, selection.resources())
+                parts.withMissing(head(extent), revision, revision, selection.resources())
                         .put("revision", revision));
         history.selectedState(revision, selection.keys(), object -> {
             if (visible.shows(object.key(), revision) && selectors.selects(object)) {
@@ -122,7 +122,7 @@ public final class HistoryHandler {
         List<ObjectDifference> changes = new StateDifference(history, selected, visible::shows).between(from, to);
         List<ObjectDifference> shown =
                 DifferenceAuthors.addTo(changes, history, visible, from, to, query.flag("people"));
-        ObjectNode head = head(extent, query).put("from", from).put("to", to);
+        ObjectNode head = head(extent).put("from", from).put("to", to);
         line(out, parts.withMissing(head, Math.min(from, to), Math.max(from, to), selection.resources()));
         shown.forEach(change -> line(out, change));
     }
@@ -146,7 +146,7 @@ public final class HistoryHandler {
             }
         };
         // Errors must be detected before the first line is sent.
-        ObjectNode head = head(extent, query).put("after", Math.max(0, after)).put("upTo", upTo);
+        ObjectNode head = head(extent).put("after", Math.max(0, after)).put("upTo", upTo);
         line(out, parts.withMissing(head, after, upTo, resources));
         if (keys.isEmpty()) {
             visible.listing(selection);
@@ -196,15 +196,6 @@ public final class HistoryHandler {
             case PointInTime.Revision(long number) -> Math.max(0, number - 1);
             case PointInTime.Time time -> revision;
         };
-    }
-
-    /**
-     * The client of the last release refuses an answer that does not confirm its filters. The field goes with
-     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4}.
-     */
-    private static ObjectNode head(JournalRange extent, Query query) {
-        boolean filtered = query.has("labelSelector") || query.has("fieldSelector") || query.has("people");
-        return filtered ? head(extent).put("filtered", true) : head(extent);
     }
 
     private static ObjectNode head(JournalRange extent) {

@@ -4,9 +4,6 @@ import dev.troupe.api.ApiException;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.file.FileDigest;
 import dev.troupe.host.file.FileTrees;
-import dev.troupe.pki.CaFiles;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.node.PackageFormat;
 import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
@@ -43,7 +40,6 @@ public final class NodeUpgrades {
             + " archive, but from a checkout or in a local cluster; upgrade it by hand";
 
     private final Path data;
-    private final Path pki;
     private final Path directory;
     private final Path job;
     private final Path readyFile;
@@ -52,11 +48,9 @@ public final class NodeUpgrades {
 
     /**
      * @param data the node's data directory
-     * @param pki the directory of its keys
      * @param readyFile which the node writes when it is ready
      */
-    public NodeUpgrades(Path data, Path pki, Path readyFile, Installer installer) {
-        this.pki = pki;
+    public NodeUpgrades(Path data, Path readyFile, Installer installer) {
         this.data = data;
         this.directory = data.resolve("upgrade");
         this.job = directory.resolve("job");
@@ -68,21 +62,19 @@ public final class NodeUpgrades {
     public synchronized UpgradeStatus status() throws IOException {
         Optional<PackageFormat> format = installer.format();
         if (format.isEmpty()) {
-            return new UpgradeStatus(null, NOT_INSTALLED, "", false, null, null, null);
+            return new UpgradeStatus(null, NOT_INSTALLED, "", false, null, null);
         }
         Job latest = job(); // first, because the script changes the rest before the job ends
         String problem = freeBytes() < ROOM_BYTES ? data + " has less than " + ROOM_GIB + " GiB free" : "";
         String[] installed = read(directory.resolve("installed")).split(" ", -1);
         boolean isKnown =
                 installed.length == 2 && !installed[0].isEmpty() && installed[1].equals(installer.fingerprint());
-        String previousVersion = previous.version().orElse(null);
         return new UpgradeStatus(
                 format.get(),
                 problem,
                 isKnown ? installed[0] : "",
                 isKnown && Files.isDirectory(directory.resolve("previous")),
-                previousVersion,
-                rollbackProblem(previousVersion),
+                previous.version().orElse(null),
                 latest);
     }
 
@@ -164,19 +156,7 @@ public final class NodeUpgrades {
         if (!status.installed().equals(request.sha256()) || !status.canGoBack()) {
             throw conflict("this node has not kept a program from before this package");
         }
-        if (status.rollbackProblem() != null) {
-            throw conflict(status.rollbackProblem());
-        }
         begin(draft(request, status));
-    }
-
-    /** A release without {@link ClusterFeature#AFTER_0_4} decrypts the keys for Secrets only with the first CA's key. */
-    private @Nullable String rollbackProblem(@Nullable String previousVersion) {
-        if (OldestRelease.NAME.equals(previousVersion) && Files.exists(pki.resolve(CaFiles.WRAPPING_KEY))) {
-            return "the CA was replaced after the upgrade, so " + OldestRelease.NAME
-                    + " could not read the Secrets on this control node";
-        }
-        return null;
     }
 
     private UpgradeStatus requireIdle() throws IOException {

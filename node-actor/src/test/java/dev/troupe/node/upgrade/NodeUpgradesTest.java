@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
 import dev.troupe.host.file.FileDigest;
 import dev.troupe.host.process.Subprocess;
-import dev.troupe.pki.CaFiles;
 import dev.troupe.protocol.node.PackageFormat;
 import dev.troupe.protocol.node.UpgradeRequest;
 import dev.troupe.protocol.node.UpgradeStatus;
@@ -35,22 +34,19 @@ class NodeUpgradesTest {
 
     @BeforeEach
     void receive() throws IOException {
-        upgrades = new NodeUpgrades(data, data, data.resolve("ready"), installer);
+        upgrades = new NodeUpgrades(data, data.resolve("ready"), installer);
         received = Files.writeString(upgrades.inbox(7), "package");
         request = new UpgradeRequest(FileDigest.sha256(received), false, false, 60);
     }
 
-    /** Nodes and commands of 0.4.0 read and write these fields. */
+    /** Nodes and commands of the last release read and write these fields. */
     @Test
     void theStatusKeepsTheNamesOfItsFields() {
-        JsonNode sent =
-                Json.read("{\"obstacle\": \"no space\", \"rollbackObstacle\": \"no program\", \"canGoBack\": true}");
+        JsonNode sent = Json.read("{\"obstacle\": \"no space\", \"canGoBack\": true}");
         UpgradeStatus status = Json.as(sent, UpgradeStatus.class);
         assertThat(status.problem()).isEqualTo("no space");
-        assertThat(status.rollbackProblem()).isEqualTo("no program");
         JsonNode written = Json.mapper().valueToTree(status);
         assertThat(written.get("obstacle")).isEqualTo(sent.get("obstacle"));
-        assertThat(written.get("rollbackObstacle")).isEqualTo(sent.get("rollbackObstacle"));
     }
 
     @Test
@@ -92,21 +88,6 @@ class NodeUpgradesTest {
         Subprocess.output("tar", "-cf", saved.toString(), "-C", data.toString(), "troupe");
 
         assertThat(upgrades.status().previousVersion()).isEqualTo(version);
-    }
-
-    @Test
-    void doesNotGoBackToAVersionThatCannotReadTheSecrets() throws IOException {
-        Files.createFile(Files.createDirectories(data.resolve("troupe")).resolve("cli-0.4.0.jar"));
-        Path saved = Files.createDirectory(data.resolve("upgrade/previous")).resolve("troupe.tar");
-        Subprocess.output("tar", "-cf", saved.toString(), "-C", data.toString(), "troupe");
-        Files.writeString(data.resolve("upgrade/installed"), request.sha256() + ' ' + installer.fingerprint);
-        Path key = Files.createFile(data.resolve(CaFiles.WRAPPING_KEY));
-
-        assertThatThrownBy(() -> upgrades.rollBack(request)).hasMessageContaining("could not read the Secrets");
-        assertThat(upgrades.status().rollbackProblem()).contains("could not read the Secrets");
-        Files.delete(key);
-        upgrades.rollBack(request);
-        assertThat(installer.running).isTrue();
     }
 
     private static final class IdleInstaller implements Installer {

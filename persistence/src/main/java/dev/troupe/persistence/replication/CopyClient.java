@@ -152,15 +152,8 @@ final class CopyClient implements AutoCloseable {
 
     private long needed(String address, String group) throws IOException, SQLException {
         if (clock.nanoTime() - estimateExpires >= 0) {
-            members(address, group); // fails if the member is down, which must not be mistaken for an older version
-            long bytes;
-            try {
-                bytes = ask(address, group, CopyService.SIZE, new Topic.Nothing())
-                        .bytes();
-            } catch (IOException olderVersion) {
-                PROGRESS.info("{} does not tell the size of its journal: {}", address, Failures.text(olderVersion));
-                bytes = database.neededBytes();
-            }
+            long bytes =
+                    ask(address, group, CopyService.SIZE, new Topic.Nothing()).bytes();
             needs(bytes + JournalSize.SPARE_BYTES);
         }
         return needed;

@@ -167,10 +167,9 @@ final class StorageMigrationReconciler implements ObjectReconciler {
         return secrets.encryptAll()
                 .handle((rows, failure) -> {
                     if (failure != null) {
-                        String message =
-                                "Secrets may still have an older key. When all control nodes run this version and"
-                                        + " `troupe status` shows no problem, create the migration again. The cause: "
-                                        + Failures.text(failure);
+                        String message = "Secrets may still have an older key. When `troupe status` shows no problem,"
+                                + " create the migration again. The cause: "
+                                + Failures.text(failure);
                         return migration.failed(message, now());
                     }
                     String message = COMPLETED + ". No stored Secret has an older key. Rewritten rows: " + rows + '.';

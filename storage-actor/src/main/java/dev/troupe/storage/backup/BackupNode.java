@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * What backups need to know of a Node.
  *
  * @param orphans the names of the volumes of which it has content that no PersistentVolume uses
- * @param report see {@link RestoreCheck#REPORT}; null if its version writes none
+ * @param report see {@link RestoreCheck#REPORT}; null if no agent of a supported Troupe reports the Node
  * @param outdated the volumes in {@link RestoreCheck#OUTDATED}
  * @param lastChanges see {@link RestoreCheck#LAST_CHANGES}
  * @param awaySince when the controller first saw that it is not ready; null while it is
@@ -43,7 +43,7 @@ record BackupNode(
         NodeView node = object.asNode();
         boolean isReady = node.status().isReady();
         Instant since = before == null || before.awaySince == null ? now : before.awaySince;
-        boolean reports = ClusterVersion.of(node).has(ClusterFeature.AFTER_0_4);
+        boolean reports = ClusterVersion.of(node).has(ClusterFeature.BASE);
         String outdated = reports ? object.metadata().annotation(RestoreCheck.OUTDATED) : "";
         return new BackupNode(
                 object.key().name(),

@@ -23,19 +23,19 @@ final class RetiredWorkerTest {
                 WorkerFixture worker = new WorkerFixture(server, directory, "w1")) {
             var node = WorkerFixture.object("Node", "", "w1");
             node.withObject("/status/nodeInfo").put("kubeletVersion", "v1.36.0-troupe");
-            node.withArray("/status/declaredFeatures").add("TroupeClusterVersion5");
+            node.withArray("/status/declaredFeatures").add("TroupeClusterVersion6");
             server.cluster.put(node);
 
             HttpResponse<String> old = worker.merge(STATUS, ready("\"nodeInfo\":{\"bootID\":\"second\"}"));
             assertThat(old.statusCode()).isEqualTo(403);
             assertThat(old.body())
                     .contains(
-                            "runs a Troupe older than 0.4.0",
+                            "runs a Troupe older than 0.5.0",
                             "Stop all nodes",
-                            "or upgrade node by node to 0.4.0 first");
+                            "or upgrade node by node to 0.5.0 first");
 
             HttpResponse<String> upgraded =
-                    worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion6\"]"));
+                    worker.merge(STATUS, ready("\"declaredFeatures\":[\"TroupeClusterVersion7\"]"));
             assertThat(upgraded.statusCode()).as(upgraded.body()).isEqualTo(200);
         }
     }

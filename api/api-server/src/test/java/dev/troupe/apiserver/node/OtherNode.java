@@ -59,8 +59,7 @@ public final class OtherNode implements AutoCloseable {
     }
 
     private OtherNode(String address, NodeTrust link, ChangeFeed feed, KubeletReviews reviews) {
-        NodeUpgrades upgrades =
-                new NodeUpgrades(images.inbox(), images.inbox(), images.inbox(), new SystemdInstaller());
+        NodeUpgrades upgrades = new NodeUpgrades(images.inbox(), images.inbox(), new SystemdInstaller());
         endpoint = KubeletServer.start(
                         address, link, pods, images, Optional.empty(), upgrades, reviews, feed, InstantSource.system())
                 .toCompletableFuture()

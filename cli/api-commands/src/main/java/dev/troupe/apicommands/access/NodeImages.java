@@ -76,13 +76,8 @@ public final class NodeImages implements AutoCloseable {
 
     /** Asks a node which images and layers it has. */
     public ImageInventory inventory(String node) throws IOException {
-        RestRequest request =
-                client.at(checkedAddress(node)).get(NodePaths.IMAGES).timeout(ANSWER_TIMEOUT);
-        RestResponse response = request.send();
-        if (response.missing()) {
-            throw new IOException("it runs an older release of Troupe, which cannot list its layers");
-        }
-        return ImageInventory.of(body(request, response));
+        return ImageInventory.of(
+                send(client.at(checkedAddress(node)).get(NodePaths.IMAGES).timeout(ANSWER_TIMEOUT)));
     }
 
     /** Ensures that the right node of the cluster answers there; the connection is kept for the next request. */
@@ -100,10 +95,7 @@ public final class NodeImages implements AutoCloseable {
     }
 
     private static JsonNode send(RestRequest request) throws IOException {
-        return body(request, request.send());
-    }
-
-    private static JsonNode body(RestRequest request, RestResponse response) throws IOException {
+        RestResponse response = request.send();
         try {
             JsonNode answer = Json.read(response.bytes());
             if (response.status() != OK) {

@@ -147,10 +147,6 @@ public final class UndoCommand implements Callable<Integer> {
         return reply.answer();
     }
 
-    /**
-     * A server of the last release refuses {@code deleteData}, so it is sent only if it is set, until
-     * {@link dev.troupe.protocol.node.ClusterFeature#AFTER_0_4} goes.
-     */
     private ObjectNode options() throws IOException {
         String named = given("--namespace", namespace);
         ObjectNode options = Json.object()
@@ -163,10 +159,8 @@ public final class UndoCommand implements Callable<Integer> {
                 .put("zone", ZoneId.systemDefault().getId())
                 .put("timeout", timeout)
                 .put("volumes", volumes)
-                .put("pauseSync", pauseSync);
-        if (deleteData) {
-            options.put("deleteData", true);
-        }
+                .put("pauseSync", pauseSync)
+                .put("deleteData", deleteData);
         if (resume != null) {
             options.put("resume", given("--resume", resume));
         }

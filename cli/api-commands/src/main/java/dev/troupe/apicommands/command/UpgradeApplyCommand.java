@@ -1,7 +1,6 @@
 package dev.troupe.apicommands.command;
 
 import dev.troupe.api.GoDuration;
-import dev.troupe.apicommands.upgrade.ChangedIngresses;
 import dev.troupe.apicommands.upgrade.PackageFile;
 import dev.troupe.apicommands.upgrade.RemoteNodes;
 import dev.troupe.apicommands.upgrade.RollingUpgrade;
@@ -111,10 +110,6 @@ final class UpgradeApplyCommand implements Callable<Integer> {
                     InstantSource.system(),
                     pause -> LockSupport.parkNanos(pause.toNanos()));
             Credentials credentials = selected.credentialsOfMachines();
-            if (!rollback) {
-                // The upgrade refuses retired nodes.
-                ChangedIngresses.lines(credentials, false).forEach(TerminalStream.messages(System.out));
-            }
             try (RemoteNodes cluster = new RemoteNodes(credentials)) {
                 new RollingUpgrade(cluster, files, request, progress).run(nodes);
             }

@@ -67,8 +67,9 @@ public final class UpgradeCommand implements Callable<Integer> {
             UpgradeTarget cluster = target.find();
             UpgradeFacts facts = cluster.facts();
             UpgradePreview.lines(facts).forEach(TerminalStream.messages(System.out));
-            ChangedIngresses.lines(cluster.credentials(), !facts.retiredNodes().isEmpty())
-                    .forEach(TerminalStream.messages(System.out));
+            if (!facts.retiredNodes().isEmpty()) {
+                ChangedIngresses.lines(cluster.credentials()).forEach(TerminalStream.messages(System.out));
+            }
             return 0;
         }
     }

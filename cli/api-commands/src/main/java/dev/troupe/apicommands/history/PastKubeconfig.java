@@ -33,11 +33,6 @@ public final class PastKubeconfig {
     }
 
     private static void mark(ObjectNode user, String moment) {
-        if (moment.isEmpty()) {
-            throw new IllegalStateException(
-                    "the control node is older than 0.5.0, and would let kubectl --raw reach the"
-                            + " live cluster; finish the upgrade, or use the troupe of that node's version");
-        }
         if (Json.text(user, "as").isEmpty()) {
             user.put("as", PastMarker.SELF);
         }

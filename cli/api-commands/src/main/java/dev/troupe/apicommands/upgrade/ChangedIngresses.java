@@ -18,23 +18,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Lists the Ingresses that behave differently after the upgrade: those that this version closes (their paths answer
- * 403), or whose annotations it obeys. It also works against a cluster of an older version.
+ * Lists the Ingresses that behave differently after the upgrade of a stopped cluster that is older than the last
+ * release: those that this version closes (their paths answer 403), or whose annotations it obeys.
  */
 public final class ChangedIngresses {
 
     private ChangedIngresses() {}
 
-    /**
-     * Paragraphs for the operator; empty if there are none.
-     *
-     * @param hasRetiredNodes whether nodes are older than the last release, which already treats most Ingresses as this version does
-     */
-    public static List<String> lines(Credentials credentials, boolean hasRetiredNodes) {
+    /** Paragraphs for the operator; empty if there are none. */
+    public static List<String> lines(Credentials credentials) {
         try (RestClient api =
                 credentials.client().timeout(UpgradeReader.TIMEOUT).build()) {
             return lines(
-                    hasRetiredNodes,
                     UpgradeReader.list(api, ApiPaths.collection(Resources.INGRESS_CLASSES)),
                     UpgradeReader.list(api, ApiPaths.collection(Resources.INGRESSES)));
         } catch (IOException e) {
@@ -42,7 +37,7 @@ public final class ChangedIngresses {
         }
     }
 
-    static List<String> lines(boolean hasRetiredNodes, JsonNode classes, JsonNode ingresses) {
+    static List<String> lines(JsonNode classes, JsonNode ingresses) {
         Map<String, JsonNode> ours = classes.path("items")
                 .valueStream()
                 .filter(IngressClasses::isOurs)
@@ -68,14 +63,10 @@ public final class ChangedIngresses {
                 }
             }
         }
-        // Only nodes without ClusterFeature.AFTER_0_4 serve these without the Service's consent.
         List<String> lines = paragraph(
                 "Ingresses that are closed unless the Service of their auth-url, in another namespace, allows them:",
                 asking,
                 "  List their namespaces in that Service's annotation " + IngressClasses.AUTH_NAMESPACES + '.');
-        if (!hasRetiredNodes) {
-            return lines;
-        }
         lines.addAll(paragraph(
                 "Ingresses that are closed on each node that runs this version:",
                 closed,

@@ -174,9 +174,6 @@ public final class RollingUpgrade {
         }
         if (request.rollback()) {
             refuseRetiredTarget(name, status.previousVersion());
-            if (status.rollbackProblem() != null) {
-                throw new IOException(name + " cannot go back: " + status.rollbackProblem());
-            }
         }
     }
 

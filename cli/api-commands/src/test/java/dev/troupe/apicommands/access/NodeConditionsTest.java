@@ -39,9 +39,9 @@ final class NodeConditionsTest {
                  "declaredFeatures": ["TroupeClusterVersion%d"], "conditions": [{"type": "Ready", "status": "%s"}]}}""";
         String items = String.join(
                 ",",
-                node.formatted("old", 5, "True"),
-                node.formatted("away", 5, "Unknown"),
-                node.formatted("last", 6, "True"));
+                node.formatted("old", 6, "True"),
+                node.formatted("away", 6, "Unknown"),
+                node.formatted("last", 7, "True"));
 
         assertThat(NodeConditions.read(Json.read("{\"items\": [" + items + "]}"))
                         .retired())

@@ -1,7 +1,6 @@
 package dev.troupe.apicommands.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.Json;
@@ -76,13 +75,5 @@ final class PastKubeconfigTest {
         assertThat(Files.readString(past)).contains("troupe-at:");
         assertThat(KubeconfigContext.current(past).impersonation())
                 .containsExactly(Map.entry("Impersonate-User", "bob"), Map.entry("Impersonate-Extra-team", "red"));
-    }
-
-    @Test
-    void refusesAServerThatKnowsTheRevisionOnlyFromThePath(@TempDir Path directory) throws IOException {
-        KubeconfigContext present = KubeconfigContext.current(asBob(directory));
-        JsonNode answer = Json.object().put("revision", 5).put("path", "/troupe/at/5");
-
-        assertThatThrownBy(() -> new PastKubeconfig(present, answer)).hasMessageContaining("older than 0.5.0");
     }
 }

@@ -76,11 +76,11 @@ class RollingUpgradeTest {
         cluster.retired = "a";
         assertThatThrownBy(() -> run(false))
                 .hasMessageContainingAll(
-                        "run a Troupe older than 0.4.0: a.",
+                        "run a Troupe older than 0.5.0: a.",
                         "Stop all nodes",
-                        "or upgrade node by node to 0.4.0 first",
+                        "or upgrade node by node to 0.5.0 first",
                         "Nothing was changed");
-        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run a Troupe older than 0.4.0: a.");
+        assertThatThrownBy(() -> run(false, "c2")).hasMessageContaining("run a Troupe older than 0.5.0: a.");
         assertThat(cluster.jobs).isEmpty();
     }
 
@@ -88,27 +88,18 @@ class RollingUpgradeTest {
     void aRetiredNodeThatIsAwayCanBeLeftOut() throws IOException {
         cluster.retired = "a";
         cluster.away = "a";
-        assertThatThrownBy(() -> run(false)).hasMessageContaining("run a Troupe older than 0.4.0: a.");
+        assertThatThrownBy(() -> run(false)).hasMessageContaining("run a Troupe older than 0.5.0: a.");
         run(false, "c1", "c2", "c3");
         assertThat(cluster.restarts).containsExactly("c2", "c3", "c1");
     }
 
     @Test
     void noNodeGoesBackToARetiredVersion() throws IOException {
-        cluster.previousVersion = "0.3.0";
+        cluster.previousVersion = "0.4.0";
         run(false);
         assertThatThrownBy(() -> run(true))
                 .hasMessageContainingAll(
-                        "a would go back to 0.3.0", "Stop all nodes", "go back to 0.4.0 first", "Nothing was changed");
-        assertThat(cluster.upgraded).hasSize(4);
-    }
-
-    @Test
-    void noWorkerGoesBackIfAControlNodeCannot() throws IOException {
-        run(false);
-        cluster.rotated = "c1";
-        assertThatThrownBy(() -> run(true))
-                .hasMessageContainingAll("c1 cannot go back: the CA was replaced", "Nothing was changed");
+                        "a would go back to 0.4.0", "Stop all nodes", "go back to 0.5.0 first", "Nothing was changed");
         assertThat(cluster.upgraded).hasSize(4);
     }
 
@@ -186,8 +177,7 @@ class RollingUpgradeTest {
         String failing = "";
         String retired = "";
         String away = "";
-        String rotated = "";
-        String previousVersion = "0.4.0";
+        String previousVersion = "0.5.0";
         int tolerated = 1;
         private int silentAnswers;
 
@@ -242,7 +232,6 @@ class RollingUpgradeTest {
                     upgraded.getOrDefault(node, ""),
                     upgraded.containsKey(node),
                     previousVersion,
-                    node.equals(rotated) ? "the CA was replaced" : null,
                     jobs.get(node));
         }
 

@@ -101,7 +101,7 @@ class UpgradePreviewTest {
 
     @Test
     void anOlderVersionGoesBackUntilTheUpgradeIsFinished() {
-        List<Node> nodes = List.of(new Node("node-1", true, "0.3.0", true));
+        List<Node> nodes = List.of(new Node("node-1", true, "0.4.0", true));
         assertThat(plan(true, nodes, new SchemaState(7, 6, 6, 5, List.of())))
                 .contains("database: schema 7, the installed version knows 6\n", "  2. troupe node stop NAME");
         assertThat(plan(true, nodes, new SchemaState(7, 6, 7, 5, List.of())))
@@ -155,7 +155,7 @@ class UpgradePreviewTest {
                        "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"%s"}]}},
                       {"metadata":{"name":"new","annotations":{"troupe.dev/version":"0.2.0"}},
                        "status":{"nodeInfo":{"kubeletVersion":"v1.36.0-troupe"},"conditions":[{"type":"Ready","status":"True"}],
-                                 "declaredFeatures":["TroupeClusterVersion6"]}}]}""".formatted(readiness));
+                                 "declaredFeatures":["TroupeClusterVersion7"]}}]}""".formatted(readiness));
         UpgradeFacts facts = UpgradeReader.facts(nodes, Json.object(), true, Optional.of(CURRENT), _ -> false);
         return String.join("\n", UpgradePreview.lines(facts));
     }
@@ -164,8 +164,8 @@ class UpgradePreviewTest {
     void besideARetiredNodeAllNodesStop() {
         assertThat(planBesideAnOldNode("True"))
                 .contains(
-                        "These nodes run a Troupe older than 0.4.0: old. ",
-                        "or upgrade node by node to 0.4.0 first",
+                        "These nodes run a Troupe older than 0.5.0: old. ",
+                        "or upgrade node by node to 0.5.0 first",
                         "database: schema 6, stays\n",
                         "  3. troupe up, which starts old, new\n",
                         "  All pods end with troupe down",
@@ -178,7 +178,7 @@ class UpgradePreviewTest {
         List<Node> nodes = List.of(new Node("k01", true, "0.1.0", false));
         UpgradeFacts facts = new UpgradeFacts("0.2.0", false, nodes, Optional.of(CURRENT), List.of(), List.of("k01"));
         assertThat(UpgradePreview.lines(facts))
-                .contains("  A node with a Troupe older than 0.4.0 may serve no Ingresses meanwhile.");
+                .contains("  A node with a Troupe older than 0.5.0 may serve no Ingresses meanwhile.");
     }
 
     @Test
@@ -206,25 +206,19 @@ class UpgradePreviewTest {
         String ingress = """
             {"items":[{"metadata":{"namespace":"shop","name":"admin","annotations":{"nginx.org/%s":"x"}},
                        "spec":{"ingressClassName":"%s","defaultBackend":{}}}]}""";
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("basic-auth-secret", "troupe"))))
+        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("basic-auth-secret", "troupe"))))
                 .contains(
                         "  shop/admin: its paths answer 403, because Troupe does not obey nginx.org/basic-auth-secret");
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("basic-auth-secret", "nginx"))))
+        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("basic-auth-secret", "nginx"))))
                 .isEmpty();
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(ingress.formatted("hsts", "troupe"))))
+        assertThat(ChangedIngresses.lines(classes, Json.read(ingress.formatted("hsts", "troupe"))))
                 .isEmpty();
         String certified = ingress.formatted("issuer", "troupe").replace("nginx.org", "cert-manager.io");
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(certified))).contains("  shop/admin");
+        assertThat(ChangedIngresses.lines(classes, Json.read(certified))).contains("  shop/admin");
         String obeyed =
                 ingress.formatted("upstream-vhost", "troupe").replace("nginx.org", "nginx.ingress.kubernetes.io");
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(obeyed))).contains("  shop/admin: upstream-vhost");
+        assertThat(ChangedIngresses.lines(classes, Json.read(obeyed))).contains("  shop/admin: upstream-vhost");
         String asking = obeyed.replace("upstream-vhost\":\"x", "auth-url\":\"http://login.sso.svc/");
-        assertThat(ChangedIngresses.lines(true, classes, Json.read(asking))).contains("  shop/admin: sso/login");
-
-        assertThat(ChangedIngresses.lines(false, classes, Json.read(asking))).contains("  shop/admin: sso/login");
-        for (String unchanged : List.of(ingress.formatted("basic-auth-secret", "troupe"), certified, obeyed)) {
-            assertThat(ChangedIngresses.lines(false, classes, Json.read(unchanged)))
-                    .isEmpty();
-        }
+        assertThat(ChangedIngresses.lines(classes, Json.read(asking))).contains("  shop/admin: sso/login");
     }
 }

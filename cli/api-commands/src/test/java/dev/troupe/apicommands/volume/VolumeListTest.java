@@ -47,7 +47,7 @@ class VolumeListTest {
     void theStatusNamesAFailedPool() {
         JsonNode nodes = Json.read("""
                 {"items": [{"metadata": {"name": "n1"}}, {"metadata": {"name": "n2"}, "status": {
-                  "declaredFeatures": ["TroupeClusterVersion6"],
+                  "declaredFeatures": ["TroupeClusterVersion7"],
                   "conditions": [{"type": "VolumePoolFailed", "status": "True", "message": "the pool is read-only"}]}}]}""");
         assertThat(CopyStatus.ofPools(nodes)).containsExactly("n2: the pool is read-only");
     }

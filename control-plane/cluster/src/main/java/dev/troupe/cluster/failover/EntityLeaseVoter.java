@@ -6,7 +6,6 @@ import dev.troupe.persistence.replication.TimeoutScale;
 import dev.troupe.persistence.replication.Topic;
 import dev.troupe.persistence.replication.plan.Roles;
 import dev.troupe.persistence.replication.state.GroupState;
-import dev.troupe.protocol.node.ClusterFeature;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -66,13 +65,8 @@ final class EntityLeaseVoter {
      * A voter's answer.
      *
      * @param laterRoles the voter's roles if they are newer than those that the {@link Renewal} names; otherwise null
-     * @param stretches always true; nodes without {@link ClusterFeature#AFTER_0_4} shorten their lease if it is missing
      */
-    record Vote(boolean yes, @Nullable Roles laterRoles, boolean stretches) {
-        Vote(boolean yes, @Nullable Roles laterRoles) {
-            this(yes, laterRoles, true);
-        }
-
+    record Vote(boolean yes, @Nullable Roles laterRoles) {
         Vote(boolean yes) {
             this(yes, null);
         }

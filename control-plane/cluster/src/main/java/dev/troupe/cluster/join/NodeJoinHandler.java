@@ -29,7 +29,6 @@ import dev.troupe.protocol.join.NodeJoinService;
 import dev.troupe.protocol.network.ClusterCidr;
 import dev.troupe.protocol.network.ClusterNetwork;
 import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
 import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.node.OldestRelease;
 import dev.troupe.protocol.object.ObjectClient;
@@ -135,7 +134,6 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
         PublicKey key = key(request.certificateRequest());
         boolean sameMachine = names.isSameMachine(request, key);
-        checkControlRelease(request, sameMachine);
         checkFree(request, sameMachine);
         NameOwners.checkToken(request.name(), caller);
         if (!request.control()) {
@@ -258,35 +256,11 @@ public final class NodeJoinHandler implements NodeJoinService {
         }
     }
 
-    /** An old worker whose request does not show its version is refused when it reports its Node. */
     private static void checkRelease(JoinRequest request) {
         if (!request.version().has(ClusterFeature.BASE)) {
             throw ApiException.badRequest("this machine has " + OldestRelease.OLDER
                     + "; install the cluster's version on it. " + OldestRelease.WAY);
         }
-    }
-
-    /**
-     * A request without {@link ClusterFeature#AFTER_0_4} may come from the previous release or an older one, and
-     * nothing would refuse an older control node later. So such a machine joins as a new control node only while
-     * another control node runs the previous release.
-     */
-    private void checkControlRelease(JoinRequest request, boolean sameMachine) {
-        if (!request.control() || request.version().has(ClusterFeature.AFTER_0_4)) {
-            return;
-        }
-        boolean rejoins = sameMachine && NodeIdentity.isOfControlNode(Pem.parseCertificate(request.certificate()));
-        if (!rejoins && !hasControlNodeOfLastRelease()) {
-            throw ApiException.badRequest("this machine has Troupe " + OldestRelease.NAME
-                    + " or older, and the control nodes have a newer version; install the cluster's version on it. "
-                    + OldestRelease.WAY);
-        }
-    }
-
-    private boolean hasControlNodeOfLastRelease() {
-        return parts.feed().list(FeedFilter.of(Resources.NODES)).objects().stream()
-                .filter(NodeJoinHandler::isControl)
-                .anyMatch(node -> ClusterVersion.of(node.asNode()).equals(OldestRelease.CLUSTER_VERSION));
     }
 
     /** A control node gets the CA's key, so a token for workers is not enough. */

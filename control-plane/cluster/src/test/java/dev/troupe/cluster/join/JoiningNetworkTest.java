@@ -56,7 +56,7 @@ class JoiningNetworkTest {
 
     @Test
     void aRetiredMachineIsRefused() {
-        JoinRequest older = request("192.0.2.2", new ClusterVersion(5));
+        JoinRequest older = request("192.0.2.2", new ClusterVersion(6));
         for (NodeJoinHandler other : List.of(
                 handler(PLAIN),
                 handler(PLAIN.with(ClusterNetwork.Encryption.WIREGUARD)),
@@ -64,9 +64,9 @@ class JoiningNetworkTest {
                 handler(PLAIN, "pod-network"))) {
             assertThatThrownBy(() -> other.admit(older, TOKEN))
                     .hasMessageContainingAll(
-                            "has a Troupe older than 0.4.0",
+                            "has a Troupe older than 0.5.0",
                             "Stop all nodes",
-                            "or upgrade node by node to 0.4.0 first");
+                            "or upgrade node by node to 0.5.0 first");
             assertThat(other.admit(request("192.0.2.2", ClusterVersion.CURRENT), TOKEN)
                             .podSubnet())
                     .isEqualTo("10.17.1.0/24");

@@ -43,23 +43,23 @@ class MemberVersionsTest {
 
     @Test
     void refusesARetiredMember() {
-        assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion5"))
+        assertThatThrownBy(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion6"))
                 .hasMessageContainingAll(
-                        "at 127.0.0.1 runs a Troupe older than 0.4.0",
+                        "at 127.0.0.1 runs a Troupe older than 0.5.0",
                         "Stop all nodes",
-                        "or upgrade node by node to 0.4.0 first");
+                        "or upgrade node by node to 0.5.0 first");
     }
 
     @Test
     void acceptsAMemberOfTheLastRelease() {
-        assertThatCode(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion6"))
+        assertThatCode(() -> checkMemberWith("control, restart-grace, lease-batches, TroupeClusterVersion7"))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void logsTheWayOnlyForARetiredMember() throws IOException {
-        expectWarnings("control, TroupeClusterVersion5", 1);
-        expectWarnings("control, TroupeClusterVersion6", 0);
+        expectWarnings("control, TroupeClusterVersion6", 1);
+        expectWarnings("control, TroupeClusterVersion7", 0);
     }
 
     private static void expectWarnings(String roles, int count) throws IOException {

@@ -2,7 +2,7 @@ package dev.troupe.protocol.history;
 
 import java.util.regex.Pattern;
 
-/** The sentences with which a recording says that a node did not answer. Control nodes of earlier releases write the same ones. */
+/** The sentences with which a recording says that a node did not answer. Earlier releases have written the same ones. */
 public final class MissingNode {
     private static final Pattern SENTENCE =
             Pattern.compile("The (logs on node \\S+ are|usage on node \\S+ is) missing: ");

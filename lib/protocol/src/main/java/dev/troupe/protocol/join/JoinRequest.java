@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
-import dev.troupe.protocol.node.ClusterFeature;
 import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.node.OldestRelease;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -75,15 +73,7 @@ public record JoinRequest(
                 text(body, "certificateRequest"),
                 Json.text(body, "certificate"),
                 Json.text(body, "signature"),
-                version(body));
-    }
-
-    /** Releases without {@link ClusterFeature#AFTER_0_4} send no number. The last ones set a flag, and cannot be told apart. */
-    private static ClusterVersion version(JsonNode body) {
-        if (body.path("clusterVersion").isInt()) {
-            return new ClusterVersion(body.path("clusterVersion").asInt());
-        }
-        return body.path("followsNetwork").asBoolean() ? OldestRelease.CLUSTER_VERSION : ClusterVersion.UNDECLARED;
+                new ClusterVersion(body.path("clusterVersion").asInt(ClusterVersion.UNDECLARED.number())));
     }
 
     /** The body of the request. */
@@ -91,10 +81,6 @@ public record JoinRequest(
         ObjectNode body = (ObjectNode) Json.toTree(this);
         body.remove("version");
         body.put("clusterVersion", version.number());
-        // A control node without ClusterFeature.AFTER_0_4 refuses a request that lacks this flag.
-        if (version.has(ClusterFeature.BASE)) {
-            body.put("followsNetwork", true);
-        }
         if (signature.isEmpty()) {
             body.remove("signature");
         }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * {@link #CURRENT} if it adds anything that an older node would ignore or misread.
  */
 public record ClusterVersion(int number) {
-    public static final ClusterVersion CURRENT = new ClusterVersion(7);
+    public static final ClusterVersion CURRENT = new ClusterVersion(8);
 
     /** Stands for all that declare no number: the first releases, and Nodes that no agent of Troupe has reported. */
     public static final ClusterVersion UNDECLARED = new ClusterVersion(3);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * are refused (ADR 101).
  */
 public final class OldestRelease {
-    private static final Map<Integer, Release> BY_CLUSTER_VERSION = Map.of(6, new Release("0.4.0", 37));
+    private static final Map<Integer, Release> BY_CLUSTER_VERSION = Map.of(7, new Release("0.5.0", 37));
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,9}\\.\\d{1,9}\\.\\d{1,9}");
 
     public static final ClusterVersion CLUSTER_VERSION = new ClusterVersion(ClusterFeature.BASE.since());

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param installed the SHA-256 digest of the program's package; empty unless an upgrade has installed it
  * @param canGoBack whether the node has kept the program before this package
  * @param previousVersion the version of that program, as {@code 1.2.3}; null if it is unknown
- * @param rollbackProblem why the node cannot go back to that program; null if it knows no reason
  * @param job the latest upgrade or rollback; null if there was none
  */
 public record UpgradeStatus(
@@ -20,7 +19,6 @@ public record UpgradeStatus(
         String installed,
         boolean canGoBack,
         @Nullable String previousVersion,
-        @JsonProperty("rollbackObstacle") @Nullable String rollbackProblem,
         @Nullable Job job) {
     /** The path on a node's port. */
     public static final String PATH = "/troupe/upgrade";

@@ -35,8 +35,8 @@ class ClusterVersionTest {
     @ParameterizedTest
     @CsvSource({
         "0.1.0-SNAPSHOT, true",
-        "0.3.12+1.gabc, true",
-        "0.4.0, false",
+        "0.4.12+1.gabc, true",
+        "0.5.0, false",
         "0.10.0, false",
         "1.0.0, false",
         "main, false"
@@ -47,8 +47,8 @@ class ClusterVersionTest {
 
     @Test
     void oneOlderNodeHoldsAFeatureBack() {
-        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(6)));
+        ClusterVersion mixed = ClusterVersion.lowest(Stream.of(ClusterVersion.CURRENT, new ClusterVersion(7)));
         assertThat(mixed.has(ClusterFeature.BASE)).isTrue();
-        assertThat(mixed.has(ClusterFeature.AFTER_0_4)).isFalse();
+        assertThat(mixed.has(ClusterFeature.AFTER_0_5)).isFalse();
     }
 }

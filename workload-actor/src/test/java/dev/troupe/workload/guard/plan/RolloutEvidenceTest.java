@@ -30,7 +30,7 @@ class RolloutEvidenceTest {
     private void reportPlaces(String places) {
         put(Resources.NODES, "", "n1", """
                 {"metadata": {"name": "n1", "annotations": {"local.troupe.dev/volume-places": "%s"}},
-                 "status": {"declaredFeatures": ["TroupeClusterVersion6"], "conditions": [{"type": "Ready", "status": "True"}]}}""".formatted(places));
+                 "status": {"declaredFeatures": ["TroupeClusterVersion7"], "conditions": [{"type": "Ready", "status": "True"}]}}""".formatted(places));
     }
 
     /** A StatefulSet whose only pod is new, and waits for its volume {@code pv}. */

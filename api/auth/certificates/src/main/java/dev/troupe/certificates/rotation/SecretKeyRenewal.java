@@ -1,17 +1,11 @@
 package dev.troupe.certificates.rotation;
 
-import dev.troupe.api.Resources;
 import dev.troupe.pki.CaFiles;
 import dev.troupe.pki.CaRotation;
 import dev.troupe.pki.Pki;
-import dev.troupe.protocol.feed.ChangeFeed;
-import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.history.SecretEncryption;
 import dev.troupe.protocol.join.CaRotationKeys;
 import dev.troupe.protocol.log.FailureLog;
-import dev.troupe.protocol.node.ClusterFeature;
-import dev.troupe.protocol.node.ClusterVersion;
-import dev.troupe.protocol.node.NodeKeys;
 import dev.troupe.protocol.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param certificates the rest of this node's part
  * @param renewKey replaces the key for Secrets if a replaced CA decrypts it; blocks
  */
-public record SecretKeyRenewal(
-        CaRotationAgent.Part certificates, Path pki, ChangeFeed feed, Runnable renewKey, SecretEncryption secrets)
+public record SecretKeyRenewal(CaRotationAgent.Part certificates, Path pki, Runnable renewKey, SecretEncryption secrets)
         implements CaRotationAgent.Part {
     private static final FailureLog FAILURES =
             new FailureLog(LoggerFactory.getLogger(SecretKeyRenewal.class), CaRotationAgent.COMPONENT);
@@ -47,7 +40,6 @@ public record SecretKeyRenewal(
     public void follow(CaRotation rotation) throws IOException {
         certificates.follow(rotation);
         if (rotation.step() == CaRotation.Step.RETIRE) {
-            requireUpgradedControlNodes();
             Pki.withLock(pki, () -> CaFiles.wrapWithPresentKey(pki));
             renewKey.run();
         }
@@ -59,16 +51,6 @@ public record SecretKeyRenewal(
         if (rotation.step() == CaRotation.Step.RETIRE) {
             renewKey.run();
             secrets.encryptAll().toCompletableFuture().join();
-        }
-    }
-
-    private void requireUpgradedControlNodes() throws IOException {
-        for (StoredObject node : feed.list(FeedFilter.of(Resources.NODES)).objects()) {
-            boolean isControl = node.header().labels().containsKey(NodeKeys.CONTROL_LABEL);
-            if (isControl && !ClusterVersion.of(node.asNode()).has(ClusterFeature.AFTER_0_4)) {
-                throw new IOException("upgrade the control node " + node.key().name()
-                        + ", because its version cannot read Secrets that are encrypted for the new CA");
-            }
         }
     }
 

@@ -49,7 +49,7 @@ class NodeHealthPlanTest {
                         NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))))
                 .containsExactly("node.kubernetes.io/not-ready:NoSchedule");
 
-        node.withArray("/status/declaredFeatures").add("TroupeClusterVersion6");
+        node.withArray("/status/declaredFeatures").add("TroupeClusterVersion7");
         assertThat(NodeHealthPlan.taintPatch(NodeView.of(node), "7", NodeReachability.HERE, NOW))
                 .isNull();
     }
