@@ -78,6 +78,11 @@ public final class ClusterUnderTest implements AutoCloseable {
         return new ClusterUnderTest(directory, new LocalCluster.Spec(nodes, jdbcUrl, "containerd", true));
     }
 
+    /** A cluster of control nodes with simulated pods, which is not started yet. */
+    public static ClusterUnderTest simulated(Path directory, int nodes) {
+        return new ClusterUnderTest(directory, new LocalCluster.Spec(nodes, "embedded", "simulated", true));
+    }
+
     /** A cluster that is not started yet, whose last nodes are workers. */
     public static ClusterUnderTest withWorkers(Path directory, int nodes, int controlNodes) {
         return new ClusterUnderTest(
