@@ -32,7 +32,8 @@ record ActiveKind(
                 && write.request() instanceof WriteRequest.Create create
                 && !create.options().dryRun()
                 && !engine.isSlow()
-                && engine.allocator() == Allocator.NONE;
+                && engine.allocator() == Allocator.NONE
+                && !WriteSize.isLarge(create);
     }
 
     /** Whether most objects are never changed or read by name, so that their entities need not wait for more. */

@@ -1,6 +1,5 @@
 package dev.troupe.resource;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Failures;
 import dev.troupe.api.ResourceKey;
@@ -112,8 +111,8 @@ final class EntityRequest {
         this.id = request == null ? "" : UUID.randomUUID().toString();
         this.began = clock.instant();
         this.deadline = deadline;
-        this.transferSeconds =
-                bodyBytes(request) / SLOW_BYTES_A_SECOND; // now, because an entity in this JVM changes the object
+        // Now, because an entity in this JVM changes the object.
+        this.transferSeconds = request == null ? 0 : WriteSize.checked(request) / SLOW_BYTES_A_SECOND;
         this.clock = clock;
     }
 
@@ -165,24 +164,6 @@ final class EntityRequest {
         } else {
             write(request);
         }
-    }
-
-    private static long bodyBytes(@Nullable WriteRequest request) {
-        if (request instanceof WriteRequest.Create create) {
-            return textLength(create.object());
-        }
-        if (request instanceof WriteRequest.Update update) {
-            return textLength(update.object());
-        }
-        return request instanceof WriteRequest.Patch patch ? patch.body().length : 0;
-    }
-
-    private static long textLength(JsonNode tree) {
-        long length = tree.isTextual() ? tree.textValue().length() : 1;
-        for (JsonNode child : tree) {
-            length += textLength(child);
-        }
-        return length;
     }
 
     private boolean isDue() {

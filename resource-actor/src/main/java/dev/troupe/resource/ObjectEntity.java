@@ -9,6 +9,7 @@ import dev.troupe.engine.ObjectEngine;
 import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectState;
+import dev.troupe.protocol.object.LargeWork;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.WriteResponse;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Pekko holds all messages back during a recovery and a commit. Two conditions are this class's own:
  *
  * <ul>
- *   <li><b>Busy</b>: a write waits for a slow decision, for allocated values, or for their release. Reads are answered.
+ *   <li><b>Busy</b>: a write waits for a slow or large decision, for allocated values, or for their release. Reads are answered.
  *       Other writes and the message to stop are stashed, so that the decision stays valid and its client gets an answer.
  *   <li><b>Assumed</b>: the first message is a create, and the recovery has not asked the database, because that would
  *       take as long as the write. Only the commit proves that the name was free. So the entity does nothing else: if the
@@ -179,10 +180,14 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
         ObjectEngine engine = kind.engine();
         Supplier<Decision> decision = () -> engine.decide(
                 object, write.request(), granted, write.id(), host.clock().instant());
-        if (engine.isSlow()) {
-            Executor blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+        long bytes = Math.max(object == null ? 0 : object.body().length, WriteSize.estimate(write.request()));
+        boolean isLarge = bytes > LargeWork.BYTES;
+        if (isLarge || engine.isSlow()) {
+            Executor other = isLarge
+                    ? LargeWork.DECISIONS.forBytes(bytes)
+                    : context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
             await(
-                    CompletableFuture.supplyAsync(decision, blocking),
+                    CompletableFuture.supplyAsync(decision, other),
                     (made, failure) -> new ObjectCommand.Decided(write, made, failure));
             return Effect().noReply();
         }

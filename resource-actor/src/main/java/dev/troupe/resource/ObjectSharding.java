@@ -52,6 +52,7 @@ public final class ObjectSharding implements ObjectClient {
     private final EntityHost host;
     private final Map<Region, ActorRef<ShardingEnvelope<ObjectCommand>>> regions = new EnumMap<>(Region.class);
     private final InstantSource clock;
+    private final TreeBudget trees = new TreeBudget(Runtime.getRuntime().maxMemory());
 
     private ObjectSharding(
             ActorSystem<?> system,
@@ -175,7 +176,9 @@ public final class ObjectSharding implements ObjectClient {
     }
 
     private CompletionStage<WriteResponse> send(WriteRequest request) {
-        return ask(request.key(), request.options().deadline(), request).thenApply(reply -> switch (reply) {
+        CompletionStage<Reply> answer =
+                trees.admit(request, () -> ask(request.key(), request.options().deadline(), request));
+        return answer.thenApply(reply -> switch (reply) {
             case ObjectCommand.Answered(var written) -> written;
             case ObjectCommand.Refused refused -> throw refused.refusal();
             case ObjectCommand.Unsure unsure -> throw withoutLease();
@@ -190,8 +193,8 @@ public final class ObjectSharding implements ObjectClient {
             return new EntityRequest(
                             system, region(key), key, request, start, host.lease(), host.executed(), deadline, clock)
                     .start();
-        } catch (ApiException noSuchKind) {
-            return CompletableFuture.failedFuture(noSuchKind);
+        } catch (ApiException refusal) {
+            return CompletableFuture.failedFuture(refusal);
         }
     }
 

@@ -28,8 +28,8 @@ final class WriteResponseCache {
     private long bytes;
 
     private record Executed(WriteResponse answer, Instant at) {
-        private int size() {
-            return answer.object().body().length + ENTRY_BYTES;
+        private long size() {
+            return answer.object().heapBytes() + ENTRY_BYTES;
         }
     }
 

@@ -1,23 +1,33 @@
 package dev.troupe.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.engine.ResourceStrategy;
+import dev.troupe.protocol.object.LargeWork;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ObjectEntityTest extends EntityFixture {
@@ -177,6 +187,55 @@ class ObjectEntityTest extends EntityFixture {
         assertThat(written(replies.receiveMessage(TIMEOUT)).tree().at("/data/k").asText())
                 .isEqualTo("first");
         assertThat(replies.receiveMessage(TIMEOUT)).isInstanceOf(ObjectCommand.Refused.class);
+    }
+
+    @Test
+    void writesOfALargeObjectAreNotDecidedOnTheThreadsOfActors() {
+        List<String> threads = new CopyOnWriteArrayList<>();
+        ActorRef<ObjectCommand> large = testKit.spawn(entity(
+                new ResourceStrategy() {
+                    @Override
+                    public List<String> warnings(@Nullable JsonNode before, JsonNode next) {
+                        threads.add(Thread.currentThread().getName());
+                        return List.of();
+                    }
+                },
+                null));
+
+        written(ask(large, "", new WriteRequest.Create(KEY, configMap("x".repeat(LargeWork.BYTES)), options())));
+        written(ask(large, "", new WriteRequest.Update(KEY, "", configMap("small"), options())));
+        written(ask(large, "", new WriteRequest.Update(KEY, "", configMap("small again"), options())));
+
+        assertThat(threads).map("troupe-large-decisions"::equals).containsExactly(true, true, false);
+    }
+
+    @Test
+    void aWriteThatCannotReachAnotherNodeIsRefused() {
+        ObjectNode large = configMap("é".repeat(1_100_000));
+
+        assertThat(WriteSize.checked(new WriteRequest.Create(KEY, large, options())))
+                .isBetween(2_200_000L, 2_201_000L);
+        assertThatThrownBy(() -> WriteSize.checked(new WriteRequest.Create(KEY, large, options(), large)))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(413));
+    }
+
+    @Test
+    void aWriteWithManyValuesIsRefusedWhileAnotherOneWaits() {
+        ObjectNode many = configMap("");
+        IntStream.range(0, 20_000).forEach(i -> Json.child(many, "data").put("k" + i, ""));
+        WriteRequest large = new WriteRequest.Create(KEY, many, options());
+        WriteRequest small = new WriteRequest.Create(KEY, configMap(""), options());
+        TreeBudget budget = new TreeBudget(1 << 20);
+        CompletableFuture<String> first = new CompletableFuture<>();
+        Supplier<CompletionStage<String>> send = () -> CompletableFuture.completedFuture("sent");
+
+        assertThat(budget.admit(large, () -> first)).isNotDone();
+        assertThat(budget.admit(large, send)).isCompletedExceptionally();
+        assertThat(budget.admit(small, send)).isCompletedWithValue("sent");
+        first.completeExceptionally(new IllegalStateException());
+        assertThat(budget.admit(large, send)).isCompletedWithValue("sent");
     }
 
     private record Slow(CountDownLatch end) implements ResourceStrategy {

@@ -41,6 +41,7 @@ import dev.troupe.httpserver.UpgradablePosts;
 import dev.troupe.protocol.join.JoinRequest;
 import dev.troupe.protocol.node.SimulatedWorkers;
 import dev.troupe.protocol.node.WorkerPaths;
+import dev.troupe.protocol.object.LargeWork;
 import dev.troupe.protocol.object.UserInfo;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.vertx.core.Vertx;
@@ -313,8 +314,12 @@ final class ApiHandler {
                     requestContext
                             .audit()
                             .body(body, request.headers().contentType(), resource.kind(), resource.schema());
-                    if (body.length > LARGE_BODY_BYTES || resource.conversion().isSlow()) {
+                    if (resource.conversion().isSlow()) {
                         workers.execute(() -> serveSafely(verb, request, requestContext));
+                    } else if (body.length > LARGE_BODY_BYTES) {
+                        Executor other =
+                                body.length > LargeWork.BYTES ? LargeWork.BODIES.forBytes(body.length) : workers;
+                        other.execute(() -> serveSafely(verb, request, requestContext));
                     } else {
                         serveSafely(verb, request, requestContext);
                     }

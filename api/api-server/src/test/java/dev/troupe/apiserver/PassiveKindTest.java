@@ -145,4 +145,16 @@ final class PassiveKindTest {
                                 version -> assertThat(version.path("resources").findValuesAsText("resource"))
                                         .contains("scales")));
     }
+
+    @Test
+    void aBodyWithTooManyValuesIsRefusedBeforeItIsParsed() throws Exception {
+        make("plenty", 1);
+        String many = "{\"unknown\":[" + "0,".repeat(201_000) + "0]}";
+        assertThat(List.of(
+                        server.post(SCALES, many),
+                        server.put(SCALES + "/plenty", many),
+                        server.patch(SCALES + "/plenty", "application/merge-patch+json", many)))
+                .allSatisfy(answer -> assertThat(answer.body()).contains("limit is 200000 values", "\"code\":413"));
+        server.delete(SCALES + "/plenty");
+    }
 }

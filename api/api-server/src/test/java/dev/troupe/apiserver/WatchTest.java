@@ -111,6 +111,20 @@ final class WatchTest {
     }
 
     @Test
+    void largeEventsKeepTheirPlace() throws Exception {
+        try (Watch watch = new Watch(path("large") + "?watch=1")) {
+            for (int i = 0; i < 6; i++) {
+                ObjectNode map = configMap("large", "m" + i, "x");
+                map.putObject("data").put("k", "v".repeat(i % 2 == 0 ? 500_000 : 1));
+                server.cluster.create(map);
+            }
+            for (int i = 0; i < 6; i++) {
+                watch.expect("ADDED", "m" + i);
+            }
+        }
+    }
+
+    @Test
     void beginsWithWhatExists() throws Exception {
         server.cluster.create(configMap("begin", "a", "x"));
         try (Watch watch = new Watch(path("begin") + "?watch=1")) {

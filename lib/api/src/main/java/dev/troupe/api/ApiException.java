@@ -28,7 +28,15 @@ public final class ApiException extends RuntimeException {
     private final List<String> warnings;
 
     /** One entry of {@code details.causes}. */
-    public record Cause(String reason, String message, String field) {}
+    public record Cause(String reason, String message, String field) {
+        private int length() {
+            return reason.length() + message.length() + field.length();
+        }
+
+        private Cause shortened() {
+            return new Cause(reason, MessageBudget.shortened(message), MessageBudget.shortened(field));
+        }
+    }
 
     /**
      * @param code the HTTP status
@@ -59,16 +67,18 @@ public final class ApiException extends RuntimeException {
             int retryAfterSeconds,
             String continueToken,
             List<String> warnings) {
-        super(message, null, false, false);
+        super(MessageBudget.shortened(message), null, false, false);
         this.code = code;
         this.reason = reason;
         this.group = group;
         this.kind = kind;
         this.name = name;
-        this.causes = List.copyOf(causes);
+        this.causes = MessageBudget.first(causes, Cause::length).stream()
+                .map(Cause::shortened)
+                .toList();
         this.retryAfterSeconds = retryAfterSeconds;
         this.continueToken = continueToken;
-        this.warnings = List.copyOf(warnings);
+        this.warnings = List.copyOf(MessageBudget.first(warnings));
     }
 
     private static ApiException of(int code, String reason, String message, ResourceKey key) {
@@ -111,7 +121,8 @@ public final class ApiException extends RuntimeException {
      *
      * @param kind the kind (not the resource), as in Kubernetes' message: {@code Pod}
      */
-    public static ApiException invalid(String group, String kind, String name, List<FieldError> errors) {
+    public static ApiException invalid(String group, String kind, String name, List<FieldError> all) {
+        List<FieldError> errors = MessageBudget.first(all, FieldError::length);
         String list = errors.stream().map(FieldError::message).collect(Collectors.joining(", "));
         String what = group.isEmpty() ? kind : kind + "." + group;
         String text = errors.size() == 1 ? list : "[" + list + "]";

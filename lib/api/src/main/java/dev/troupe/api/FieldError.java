@@ -71,4 +71,9 @@ public record FieldError(Type type, String field, @Nullable String value, String
     public String message() {
         return field + ": " + body();
     }
+
+    /** About the length of its message. */
+    public int length() {
+        return field.length() + type.words.length() + (value == null ? 0 : value.length()) + detail.length();
+    }
 }

@@ -26,9 +26,13 @@ public final class MergeDiff {
             JsonNode value = e.getValue();
             if (old == null) {
                 patch.set(e.getKey(), value);
+            } else if (old.isObject() && value.isObject()) {
+                ObjectNode inside = between(old, value);
+                if (!inside.isEmpty()) {
+                    patch.set(e.getKey(), inside);
+                }
             } else if (!old.equals(value)) {
-                boolean nested = old.isObject() && value.isObject();
-                patch.set(e.getKey(), nested ? between(old, value) : value);
+                patch.set(e.getKey(), value);
             }
         });
         return patch;

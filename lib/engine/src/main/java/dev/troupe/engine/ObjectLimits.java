@@ -8,6 +8,7 @@ import dev.troupe.api.FieldValidation;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.codec.ValueCount;
 import dev.troupe.api.format.ObjectFormat;
 import dev.troupe.protocol.object.StoredObject;
 import java.util.List;
@@ -23,7 +24,7 @@ final class ObjectLimits {
     /** Kubernetes stores 1.5 MiB of protobuf. A message between nodes may hold an object twice, and has 4 MiB. */
     private static final int MAX_BYTES = 1792 * 1024;
 
-    private static final int MAX_VALUES = 200_000;
+    private static final int MAX_VALUES = ValueCount.MAX;
 
     /** Lists, events and reviews add levels, and the result must still be fit for a request. */
     private static final int MAX_DEPTH = Json.MAX_NESTING_DEPTH - 10;

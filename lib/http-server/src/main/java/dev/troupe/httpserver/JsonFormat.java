@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import dev.troupe.api.Json;
 import dev.troupe.api.codec.ProtobufEncoder;
+import dev.troupe.protocol.object.LargeWork;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Iterator;
@@ -87,7 +88,7 @@ enum JsonFormat {
 
     /** Whether {@link #apply} would keep an event loop from its other requests. */
     boolean isSlowFor(Answer answer) {
-        return this != COMPACT && answer.content().length() > Body.KEPT_BYTES;
+        return this != COMPACT && answer.content().length() > LargeWork.BYTES;
     }
 
     private static @Nullable Body protobuf(Body json) {

@@ -66,6 +66,6 @@ final class WatchCache {
     }
 
     private static long size(@Nullable WatchCacheEvent row) {
-        return row == null ? 0 : row.object().body().length + (long) ROW_OVERHEAD_BYTES;
+        return row == null ? 0 : row.object().heapBytes() + ROW_OVERHEAD_BYTES;
     }
 }

@@ -128,6 +128,6 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void failRest() {
-        WriteJob.fail(queue.poll(Integer.MAX_VALUE), new JournalException.Unavailable("this node is stopping", false));
+        WriteJob.fail(queue.clear(), new JournalException.Unavailable("this node is stopping", false));
     }
 }

@@ -1,9 +1,13 @@
 package dev.troupe.persistence.journal;
 
+import dev.troupe.protocol.object.LargeWork;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,6 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * first write after a pause.
  */
 final class WriteBatches {
+    /** Further large writes wait for the next batch, so that small ones can pass them. */
+    private static final int MAX_LARGE_BYTES = 512 * 1024;
+
     private final Lock lock = new ReentrantLock();
     private final Condition enough = lock.newCondition();
     private final Queue<WriteJob> jobs = new ArrayDeque<>();
@@ -70,25 +77,43 @@ final class WriteBatches {
             while (jobs.isEmpty()) {
                 enough.await();
             }
-            return poll(maxRows);
+            return poll();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Removes the oldest jobs, until they have that many rows. */
-    List<WriteJob> poll(int rowLimit) {
+    /** Removes all jobs. */
+    List<WriteJob> clear() {
         lock.lock();
         try {
-            List<WriteJob> batch = new ArrayList<>();
-            for (int rows = 0;
-                    rows < rowLimit && !jobs.isEmpty();
-                    rows += batch.getLast().rows().size()) {
-                batch.add(jobs.remove());
-            }
-            return batch;
+            List<WriteJob> all = List.copyOf(jobs);
+            jobs.clear();
+            return all;
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Removes the oldest jobs that fit into a batch. The jobs of one persistence id keep their order. */
+    private List<WriteJob> poll() {
+        List<WriteJob> batch = new ArrayList<>();
+        Set<String> postponed = new HashSet<>();
+        int rows = 0;
+        long largeBytes = 0;
+        for (Iterator<WriteJob> waiting = jobs.iterator(); rows < maxRows && waiting.hasNext(); ) {
+            WriteJob job = waiting.next();
+            long bytes = job.bytes();
+            boolean isLarge = bytes > LargeWork.BYTES;
+            if ((isLarge && largeBytes >= MAX_LARGE_BYTES) || postponed.contains(job.persistenceId())) {
+                postponed.add(job.persistenceId());
+            } else {
+                waiting.remove();
+                batch.add(job);
+                rows += job.rows().size();
+                largeBytes += isLarge ? bytes : 0;
+            }
+        }
+        return batch;
     }
 }

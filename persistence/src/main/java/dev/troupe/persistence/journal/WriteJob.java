@@ -28,4 +28,9 @@ public record WriteJob(List<PendingRow> rows, CompletableFuture<Void> done) {
     public String persistenceId() {
         return rows.getFirst().persistenceId();
     }
+
+    /** The size of its rows' payloads. */
+    long bytes() {
+        return rows.stream().mapToLong(row -> row.payload().length).sum();
+    }
 }

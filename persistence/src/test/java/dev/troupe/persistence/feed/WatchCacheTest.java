@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.persistence.support.Entries;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WatchCacheTest {
@@ -35,6 +37,18 @@ class WatchCacheTest {
         window.startAt(0);
         for (long revision = 1; revision <= 10; revision++) {
             window.append(row(revision, "x".repeat(5000)));
+        }
+
+        assertThat(window.floor()).isEqualTo(9);
+    }
+
+    @Test
+    void countsTheHeapOfLabels() {
+        Map<String, String> labels = IntStream.range(0, 1000).boxed().collect(Collectors.toMap(i -> "l" + i, _ -> ""));
+        WatchCache window = new WatchCache(1000, 200_000);
+        window.startAt(0);
+        for (long revision = 1; revision <= 10; revision++) {
+            window.append(new WatchCacheEvent(Entries.object(KEY, labels, "").at(revision), true, null));
         }
 
         assertThat(window.floor()).isEqualTo(9);

@@ -16,7 +16,11 @@ class WriteBatchesTest {
     private final WriteBatches patient = new WriteBatches(3);
 
     private static WriteJob add(WriteBatches batches) {
-        WriteJob job = new WriteJob(List.of(new PendingRow("id", 1, "", 0, "", 0, "", new byte[0], "event")));
+        return add(batches, "id", 0);
+    }
+
+    private static WriteJob add(WriteBatches batches, String id, int bytes) {
+        WriteJob job = new WriteJob(List.of(new PendingRow(id, 1, "", 0, "", 0, "", new byte[bytes], "event")));
         batches.add(job);
         return job;
     }
@@ -56,5 +60,17 @@ class WriteBatchesTest {
         FutureTask<List<WriteJob>> batch = taking(batches, 3, 1, Thread.State.WAITING);
         WriteJob job = add(batches);
         assertThat(batch.get()).containsExactly(job);
+    }
+
+    @Test
+    void smallWritesPassLargeOnesOfOthers() throws Exception {
+        WriteBatches batches = new WriteBatches(100);
+        WriteJob first = add(batches, "a", 1_000_000);
+        WriteJob second = add(batches, "b", 1_000_000);
+        WriteJob afterSecond = add(batches, "b", 10);
+        WriteJob small = add(batches, "c", 10);
+
+        assertThat(batches.take(1, DAY)).containsExactly(first, small);
+        assertThat(batches.take(1, DAY)).containsExactly(second, afterSecond);
     }
 }

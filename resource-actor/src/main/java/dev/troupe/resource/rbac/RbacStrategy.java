@@ -29,6 +29,9 @@ public final class RbacStrategy implements ResourceStrategy {
     private static final List<String> UNCHECKED =
             List.of("ownerReferences", "finalizers", "managedFields", "resourceVersion");
 
+    /** Four lists with a hundred items each would take minutes to check, and fill the heap. */
+    private static final int MAX_PERMISSIONS = 100_000;
+
     private final RbacIndex roles;
 
     public RbacStrategy(RbacIndex roles) {
@@ -93,6 +96,12 @@ public final class RbacStrategy implements ResourceStrategy {
     }
 
     private static void check(UserInfo caller, ResourceKey key, List<PolicyRule> granted, List<PolicyRule> held) {
+        if (granted.stream().mapToDouble(PolicyRule::permissions).sum() > MAX_PERMISSIONS) {
+            throw ApiException.forbidden(
+                    key,
+                    "the role has more than " + MAX_PERMISSIONS
+                            + " combinations of verbs, groups, resources and names, so only a user with the verb escalate or bind may grant it");
+        }
         List<PolicyRule> missing =
                 granted.stream().filter(rule -> !rule.isCoveredBy(held)).toList();
         if (!missing.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -102,5 +103,15 @@ class RbacStrategyTest {
         assertThatThrownBy(() -> change(binding("cluster-admin"), label()))
                 .hasMessageContaining("is attempting to grant RBAC permissions not currently held");
         assertThatCode(() -> change(binding("reader"), label())).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aRuleWithTooManyCombinationsIsNotExpanded() {
+        ObjectNode rule = Json.object();
+        for (String list : List.of("verbs", "apiGroups", "resources", "resourceNames")) {
+            IntStream.range(0, 20).forEach(i -> rule.withArrayProperty(list).add("a" + i));
+        }
+        assertThatThrownBy(() -> change(role("wide", rule.toString()), label()))
+                .hasMessageContaining("more than 100000 combinations");
     }
 }

@@ -9,6 +9,7 @@ import dev.troupe.httpserver.Answer;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.object.ObjectClient;
 import dev.troupe.protocol.object.StoredObject;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -29,9 +30,9 @@ public final class GetVerb implements AnsweringVerb {
                 .renderers()
                 .choose(request.resource(), request.headers().accept(), request.query(), request.caller());
         return read(dependencies, request)
-                .thenApplyAsync(
-                        object -> Answer.json(200, serializer.object(object)),
-                        dependencies.converting(request.resource()));
+                .thenCompose(object -> CompletableFuture.supplyAsync(
+                        () -> Answer.json(200, serializer.object(object)),
+                        object.isLarge() ? dependencies.workers() : dependencies.converting(request.resource())));
     }
 
     /** Reads the object with the requested revision. */

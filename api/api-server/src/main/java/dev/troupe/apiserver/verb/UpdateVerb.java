@@ -8,6 +8,7 @@ import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.api.Warnings;
 import dev.troupe.api.codec.ObjectDecoder;
+import dev.troupe.api.codec.ValueCount;
 import dev.troupe.apiserver.render.ResponseSerializer;
 import dev.troupe.apiserver.resource.ServedResource;
 import dev.troupe.authorization.Authorizer;
@@ -41,6 +42,17 @@ public final class UpdateVerb implements AnsweringVerb {
     public UpdateVerb(VerbDependencies dependencies, Authorizer authorizer) {
         this.dependencies = dependencies;
         this.authorizer = authorizer;
+    }
+
+    /** An object that is stored with too many values must still take a status, and lose its finalizers. */
+    @Override
+    public void checkValues(ApiRequest request, int values) {
+        int stored = dependencies
+                .feed()
+                .find(request.key())
+                .map(object -> ValueCount.of(object.body()))
+                .orElse(0);
+        ValueCount.check(values - stored);
     }
 
     @Override

@@ -29,7 +29,12 @@ enum WatchFormat {
     PROTOBUF(ProtobufEncoder.MEDIA_TYPE + ";stream=watch") {
         @Override
         void append(Buffer out, String type, byte[] object) {
-            out.appendBytes(ProtobufEncoder.event(type, ENCODINGS.encode(object)));
+            out.appendBytes(ProtobufEncoder.event(type, object));
+        }
+
+        @Override
+        byte[] encode(byte[] json) {
+            return ENCODINGS.encode(json);
         }
 
         @Override
@@ -56,13 +61,18 @@ enum WatchFormat {
         return contentType;
     }
 
-    /** @param object in JSON */
+    /** Converts an object to this format; may run on any thread. */
+    byte[] encode(byte[] json) {
+        return json;
+    }
+
+    /** @param object the result of {@link #encode} */
     abstract void append(Buffer out, String type, byte[] object);
 
     /**
      * Sends an event as one message.
      *
-     * @param object in JSON
+     * @param object the result of {@link #encode}
      */
     abstract void send(ServerWebSocket to, String type, byte[] object);
 }

@@ -103,9 +103,9 @@ public final class WatchQueue implements ChangeFeed.Subscriber {
         return item;
     }
 
-    private static int bytesOf(Item item) {
+    private static long bytesOf(Item item) {
         return switch (item) {
-            case Item.Event(Change change) -> change.object().body().length;
+            case Item.Event(Change change) -> change.object().heapBytes();
             case Item.Bookmark bookmark -> 0;
         };
     }

@@ -9,9 +9,12 @@ import dev.troupe.httpserver.RequestContext;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
+import dev.troupe.protocol.object.LargeWork;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The watch of one client: writes the events in its queue, at most once per event-loop iteration. While
  * the connection's buffer is full, events stay in the queue. If the queue overflows, the watch is closed, and the
  * client resumes from the last revision that it received. All methods except {@link #subscribe} run on the event loop.
+ * A large event is encoded on another thread, and the later ones wait for it.
  */
 final class WatchStream {
     private static final int MILLIS = 1000;
@@ -29,6 +33,7 @@ final class WatchStream {
     private final Context context;
     private final WatchTransport transport;
     private final ResponseSerializer serializer;
+    private final WatchFormat format;
     private final boolean bookmarks;
     private final WatchQueue queue;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -36,6 +41,7 @@ final class WatchStream {
     private volatile boolean closed;
     private boolean firstEvent = true;
     private boolean catchUpBookmark = true;
+    private boolean encodingLarge;
     private boolean ending;
     private boolean finished;
     private long bookmarkTimer = -1;
@@ -45,6 +51,7 @@ final class WatchStream {
     WatchStream(
             RequestContext requestContext,
             ResponseSerializer serializer,
+            WatchFormat format,
             WatchTransport transport,
             boolean bookmarks,
             WatchSettings settings) {
@@ -52,6 +59,7 @@ final class WatchStream {
         this.context = requestContext.context();
         this.transport = transport;
         this.serializer = serializer;
+        this.format = format;
         this.bookmarks = bookmarks;
         this.queue = new WatchQueue(settings.queueEvents(), this::wake);
     }
@@ -93,7 +101,7 @@ final class WatchStream {
         ApiException refusal = requestContext.refusal(failure);
         EventLoop.run(context, () -> {
             if (!closed) {
-                transport.add("ERROR", Json.write(refusal.toStatus()));
+                transport.add("ERROR", format.encode(Json.write(refusal.toStatus())));
                 end();
             }
         });
@@ -123,7 +131,7 @@ final class WatchStream {
         }
         try {
             WatchQueue.Item item;
-            while (!closed && !finished && !transport.isFull() && (item = queue.poll()) != null) {
+            while (!closed && !finished && !encodingLarge && !transport.isFull() && (item = queue.poll()) != null) {
                 append(item);
             }
             if (finished) {
@@ -138,11 +146,34 @@ final class WatchStream {
 
     private void append(WatchQueue.Item item) {
         switch (item) {
-            case WatchQueue.Item.Event(Change change) -> {
-                transport.add(change.type().name(), serializer.event(change.object(), firstEvent));
-                firstEvent = false;
-            }
+            case WatchQueue.Item.Event(Change change) -> appendEvent(change);
             case WatchQueue.Item.Bookmark bookmark -> appendBookmark(bookmark);
+        }
+    }
+
+    private void appendEvent(Change change) {
+        boolean isFirst = firstEvent;
+        firstEvent = false;
+        Supplier<byte[]> encoded = () -> format.encode(serializer.event(change.object(), isFirst));
+        if (!change.object().isLarge()) {
+            transport.add(change.type().name(), encoded.get());
+            return;
+        }
+        encodingLarge = true;
+        CompletableFuture.supplyAsync(
+                        encoded, LargeWork.EVENTS.forBytes(change.object().body().length))
+                .thenAccept(object -> EventLoop.run(context, () -> appendLarge(change, object)))
+                .exceptionally(failure -> {
+                    fail(failure);
+                    return null;
+                });
+    }
+
+    private void appendLarge(Change change, byte[] object) {
+        encodingLarge = false;
+        if (!closed) {
+            transport.add(change.type().name(), object);
+            drain();
         }
     }
 
@@ -156,7 +187,8 @@ final class WatchStream {
             requestContext.turn().over();
         }
         if (bookmarks && !internal) {
-            transport.add("BOOKMARK", serializer.bookmark(bookmark.revision(), bookmark.initialEventsEnd()));
+            transport.add(
+                    "BOOKMARK", format.encode(serializer.bookmark(bookmark.revision(), bookmark.initialEventsEnd())));
         }
         finished = ending && !internal;
     }

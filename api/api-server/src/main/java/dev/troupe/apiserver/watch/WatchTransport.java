@@ -14,7 +14,7 @@ interface WatchTransport {
     /**
      * Adds an event, which may wait until {@link #flush}.
      *
-     * @param object in JSON
+     * @param object the result of {@link WatchFormat#encode}
      */
     void add(String type, byte[] object);
 

@@ -51,7 +51,7 @@ public final class WatchVerb implements Verb {
                 : WatchFormat.JSON;
         boolean bookmarks = request.query().flag("allowWatchBookmarks");
         open(requestContext, format)
-                .map(transport -> new WatchStream(requestContext, serializer, transport, bookmarks, settings))
+                .map(transport -> new WatchStream(requestContext, serializer, format, transport, bookmarks, settings))
                 .onSuccess(stream -> {
                     stream.open(timeoutSeconds, settings);
                     try {

@@ -94,6 +94,12 @@ public record PolicyRule(
         return split().stream().allMatch(part -> rules.stream().anyMatch(rule -> rule.covers(part)));
     }
 
+    /** How many single permissions the rule stands for. {@link #isCoveredBy} checks each. */
+    public double permissions() {
+        double ofResources = (double) apiGroups.size() * resources.size() * Math.max(1, resourceNames.size());
+        return verbs.size() * (ofResources + nonResourceUrls.size());
+    }
+
     /** Whether the rules together allow everything. */
     public static boolean coverEverything(Collection<PolicyRule> rules) {
         return EVERYTHING.stream().allMatch(rule -> rule.isCoveredBy(rules));

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ApiException.Cause;
 import dev.troupe.api.Json;
+import dev.troupe.api.MessageBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,7 @@ final class Conflicts {
     ApiException refusal() {
         List<Cause> causes = new ArrayList<>();
         StringBuilder list = new StringBuilder();
+        AtomicInteger count = new AtomicInteger();
         for (Conflict conflict : conflicts) {
             String manager = conflict.entry().display();
             list.append(list.isEmpty() ? "" : "\n")
@@ -67,15 +70,19 @@ final class Conflicts {
                     .append(manager)
                     .append(':');
             FieldSets.forEach(conflict.fields(), new ArrayList<>(), path -> {
+                count.incrementAndGet();
+                if (list.length() > MessageBudget.MAX_CHARS && !causes.isEmpty()) {
+                    return;
+                }
                 String field = PathElements.display(path);
                 list.append("\n- ").append(field);
                 causes.add(new Cause("FieldManagerConflict", "conflict with " + manager, field));
             });
         }
-        String message = causes.size() == 1
+        String message = count.get() == 1
                 ? "Apply failed with 1 conflict: " + causes.getFirst().message() + ": "
                         + causes.getFirst().field()
-                : "Apply failed with " + causes.size() + " conflicts: " + list;
+                : "Apply failed with " + count + " conflicts: " + list;
         return ApiException.applyConflict(message, causes);
     }
 }

@@ -129,6 +129,7 @@ public final class ObjectDecoder {
         } catch (DecodingException e) {
             if (startsAsObject(body) && JsonSyntax.explain(body) == null) {
                 // Go's YAML parser accepts JSON that is indented with tabs.
+                ValueCount.check(ValueCount.of(body));
                 byte[] text = LoneSurrogates.replaced(body);
                 return typed(
                         () -> Json.requestParser(text),

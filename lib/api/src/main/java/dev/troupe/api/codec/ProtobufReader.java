@@ -28,16 +28,18 @@ final class ProtobufReader {
     private static final int KEY = 1;
     private static final int VALUE = 2;
 
+    private final ValueCount values = new ValueCount();
+
     private ProtobufReader() {}
 
     /** Reads a message of that type. */
     static ObjectNode read(TypeSchema type, CodedInputStream in) throws IOException, DecodingException {
         ObjectNode object = Json.object();
-        message(type, in, object, 0);
+        new ProtobufReader().message(type, in, object, 0);
         return object;
     }
 
-    static void message(TypeSchema type, CodedInputStream in, ObjectNode into, int depth)
+    void message(TypeSchema type, CodedInputStream in, ObjectNode into, int depth)
             throws IOException, DecodingException {
         if (depth > Json.MAX_NESTING_DEPTH) {
             throw new DecodingException("exceeded max depth");
@@ -56,9 +58,10 @@ final class ProtobufReader {
         }
     }
 
-    private static void field(FieldSchema field, int tag, CodedInputStream in, ObjectNode into, int depth)
+    private void field(FieldSchema field, int tag, CodedInputStream in, ObjectNode into, int depth)
             throws IOException, DecodingException {
         String name = field.fieldName();
+        int known = into.size();
         switch (field.type()) {
             case OBJECT -> {
                 ObjectNode object = Json.child(into, name);
@@ -81,9 +84,10 @@ final class ProtobufReader {
                 }
             }
         }
+        values.add(into.size() - known);
     }
 
-    private static void nested(FieldSchema field, int tag, CodedInputStream in, ObjectNode into, int depth)
+    private void nested(FieldSchema field, int tag, CodedInputStream in, ObjectNode into, int depth)
             throws IOException, DecodingException {
         TypeSchema target = field.target();
         if (target == null) {
@@ -94,7 +98,7 @@ final class ProtobufReader {
         close(in, limit);
     }
 
-    private static void elements(FieldSchema field, int tag, CodedInputStream in, ArrayNode list, int depth)
+    private void elements(FieldSchema field, int tag, CodedInputStream in, ArrayNode list, int depth)
             throws IOException, DecodingException {
         FieldSchema items = itemsOf(field);
         if (field.isWrapped()) {
@@ -107,6 +111,7 @@ final class ProtobufReader {
                 && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
             int limit = open(field, tag, in);
             while (!in.isAtEnd()) {
+                values.add(1);
                 list.add(number(in.readRawVarint64()));
             }
             close(in, limit);
@@ -115,8 +120,9 @@ final class ProtobufReader {
         }
     }
 
-    private static JsonNode element(FieldSchema items, int tag, CodedInputStream in, int depth)
+    private JsonNode element(FieldSchema items, int tag, CodedInputStream in, int depth)
             throws IOException, DecodingException {
+        values.add(1);
         return switch (items.type()) {
             case OBJECT -> {
                 ObjectNode object = Json.object();
@@ -136,7 +142,7 @@ final class ProtobufReader {
         };
     }
 
-    private static void entry(FieldSchema field, int tag, CodedInputStream in, ObjectNode map, int depth)
+    private void entry(FieldSchema field, int tag, CodedInputStream in, ObjectNode map, int depth)
             throws IOException, DecodingException {
         FieldSchema items = itemsOf(field);
         int limit = open(field, tag, in);
@@ -156,7 +162,7 @@ final class ProtobufReader {
         map.set(key, value == null ? ZeroValues.of(items) : value);
     }
 
-    private static @Nullable JsonNode scalar(FieldSchema field, int tag, CodedInputStream in, int depth)
+    private @Nullable JsonNode scalar(FieldSchema field, int tag, CodedInputStream in, int depth)
             throws IOException, DecodingException {
         return switch (field.type()) {
             case STRING -> {
@@ -187,7 +193,9 @@ final class ProtobufReader {
             case QUANTITY, TIME, MICRO_TIME, INT_OR_STRING, ANY -> {
                 int limit = open(field, tag, in);
                 SchemaUnion union = SchemaUnion.of(field);
-                JsonNode value = union == null ? ProtobufValues.read(field.type(), in) : union.read(in, depth);
+                JsonNode value = union == null
+                        ? ProtobufValues.read(field.type(), in, values)
+                        : union.read(this, values, in, depth);
                 close(in, limit);
                 yield value;
             }

@@ -24,7 +24,8 @@ final class ProtobufValues {
     private ProtobufValues() {}
 
     /** Reads up to the stream's limit; null if the field must be omitted. */
-    static @Nullable JsonNode read(Type type, CodedInputStream in) throws IOException, DecodingException {
+    static @Nullable JsonNode read(Type type, CodedInputStream in, ValueCount count)
+            throws IOException, DecodingException {
         ProtobufValues values = new ProtobufValues();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             values.take(tag, in);
@@ -35,7 +36,7 @@ final class ProtobufValues {
             case MICRO_TIME -> values.time(true);
             case INT_OR_STRING ->
                 values.first == 0 ? IntNode.valueOf((int) values.second) : TextNode.valueOf(values.text());
-            case ANY -> values.json();
+            case ANY -> values.json(count);
             case OBJECT, MAP, ARRAY, STRING, INTEGER, NUMBER, BOOLEAN, BYTES ->
                 throw new IllegalStateException("no message of its own: " + type);
         };
@@ -79,10 +80,11 @@ final class ProtobufValues {
         return TextNode.valueOf(GoTime.format(first, sane ? (int) second : 0, micro));
     }
 
-    private @Nullable JsonNode json() throws IOException, DecodingException {
+    private @Nullable JsonNode json(ValueCount count) throws IOException, DecodingException {
         if (!hasBytes || bytes.length == 0) {
             return null;
         }
+        count.add(ValueCount.of(bytes));
         try {
             JsonNode tree = Json.mapper().readTree(LoneSurrogates.replaced(bytes));
             return tree == null || tree.isMissingNode() || tree.isNull() ? null : tree;

@@ -44,7 +44,8 @@ record SchemaUnion(int schema, int other, boolean texts) {
     }
 
     /** Reads up to the stream's limit. */
-    JsonNode read(CodedInputStream in, int depth) throws IOException, DecodingException {
+    JsonNode read(ProtobufReader reader, ValueCount count, CodedInputStream in, int depth)
+            throws IOException, DecodingException {
         ObjectNode found = null;
         boolean allows = false;
         ArrayNode list = Json.array();
@@ -52,11 +53,12 @@ record SchemaUnion(int schema, int other, boolean texts) {
             int number = WireFormat.getTagFieldNumber(tag);
             boolean isMessage = WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
             if (number == schema && isMessage) {
-                found = schema(in, depth);
+                found = schema(reader, in, depth);
             } else if (number == other && !isMessage) {
                 allows = in.readBool();
             } else if (number == other) {
-                list.add(texts ? TextNode.valueOf(in.readString()) : schema(in, depth));
+                count.add(1);
+                list.add(texts ? TextNode.valueOf(in.readString()) : schema(reader, in, depth));
             } else {
                 in.skipField(tag);
             }
@@ -67,10 +69,11 @@ record SchemaUnion(int schema, int other, boolean texts) {
         return found == null ? BooleanNode.valueOf(allows) : found;
     }
 
-    private static ObjectNode schema(CodedInputStream in, int depth) throws IOException, DecodingException {
+    private static ObjectNode schema(ProtobufReader reader, CodedInputStream in, int depth)
+            throws IOException, DecodingException {
         int limit = in.pushLimit(in.readRawVarint32());
         ObjectNode schema = Json.object();
-        ProtobufReader.message(schemaType(), in, schema, depth + 1);
+        reader.message(schemaType(), in, schema, depth + 1);
         in.popLimit(limit);
         return schema;
     }

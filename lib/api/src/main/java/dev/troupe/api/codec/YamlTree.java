@@ -44,6 +44,8 @@ final class YamlTree {
     private final List<String> duplicates = new ArrayList<>();
     private final Set<String> rootDuplicates = new HashSet<>();
     private int nodes;
+    private int keys;
+    private boolean isRequest;
     private int aliasedNodes;
     private long aliasedChars;
     private int lastLine;
@@ -90,6 +92,7 @@ final class YamlTree {
     }
 
     private Document onlyDocument() throws DecodingException {
+        isRequest = true;
         Document document = document();
         while (document.root().isNull()) {
             events.getEvent();
@@ -157,6 +160,9 @@ final class YamlTree {
             throw new DecodingException(TOO_DEEP);
         }
         nodes++;
+        if (isRequest) {
+            ValueCount.check(nodes - keys);
+        }
         Event event = events.getEvent();
         lastLine = event.getStartMark().getLine() + 1;
         String anchor = event instanceof NodeEvent named ? named.getAnchor() : null;
@@ -239,6 +245,7 @@ final class YamlTree {
             boolean merge = events.peekEvent() instanceof ScalarEvent scalar
                     && scalar.getScalarStyle() == ScalarStyle.PLAIN
                     && scalar.getValue().equals("<<");
+            keys++;
             String key = key(node(depth + 1));
             JsonNode value = node(depth + 1);
             if (depth == 0 && fields.containsKey(key)) {

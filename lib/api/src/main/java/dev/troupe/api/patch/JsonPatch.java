@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
 import dev.troupe.api.JsonEquality;
+import dev.troupe.api.codec.ValueCount;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +22,14 @@ final class JsonPatch {
      * The maximum number of nodes for all {@code copy} and {@code move} operations together. Otherwise a patch of a few
      * hundred bytes could double a tree with each operation.
      */
-    private static final int MAX_COPIED_NODES = 500_000;
+    private static final int MAX_COPIED_NODES = ValueCount.MAX;
+
+    /** The same for the characters of the keys and texts that are copied. Kubernetes has this limit in bytes. */
+    private static final int MAX_COPIED_CHARS = Patches.MAX_BYTES;
 
     private ObjectNode root;
     private int copiedNodes;
+    private long copiedChars;
 
     /**
      * @param root the tree to change, which the caller must not use afterwards
@@ -162,7 +167,9 @@ final class JsonPatch {
 
     private void charge(JsonNode node) {
         copiedNodes++;
-        if (copiedNodes > MAX_COPIED_NODES) {
+        copiedChars += node.isTextual() ? node.textValue().length() : 0;
+        node.fieldNames().forEachRemaining(name -> copiedChars += name.length());
+        if (copiedNodes > MAX_COPIED_NODES || copiedChars > MAX_COPIED_CHARS) {
             throw Unprocessable.patch();
         }
         for (JsonNode child : node) {

@@ -157,4 +157,14 @@ class JsonPatchTest {
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
+
+    @Test
+    void refusesToCopyALongTextManyTimes() {
+        String target = "{\"a\":\"" + "x".repeat(1_000_000) + "\",\"b\":[]}";
+        String copy = "{\"op\":\"copy\",\"from\":\"/a\",\"path\":\"/b/-\"}";
+
+        assertThat(apply(target, "[" + copy + "]").path("b")).hasSize(1);
+        assertThatThrownBy(() -> apply(target, "[" + (copy + ",").repeat(3) + copy + "]"))
+                .isInstanceOf(ApiException.class);
+    }
 }

@@ -2,6 +2,7 @@ package dev.troupe.customresource.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.MessageBudget;
 import dev.troupe.api.schema.Schema;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.customresource.CustomSchema;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Removes the fields that a schema does not have. */
 public final class UnknownFields {
     private final List<String> removed = new ArrayList<>();
+    private final MessageBudget budget = new MessageBudget();
 
     private UnknownFields() {}
 
@@ -57,7 +59,7 @@ public final class UnknownFields {
             } else if (schema != null && (schema.properties().containsKey(name) || schema.hasAdditional())) {
                 value(field.getValue(), schema.field(name), place.child(name), false);
             } else if (!keeps) {
-                removed.add(place.child(name).toString());
+                report(place.child(name));
                 fields.remove();
             }
         }
@@ -76,12 +78,20 @@ public final class UnknownFields {
             object.properties().removeIf(field -> {
                 Schema known = schema.properties().get(field.getKey());
                 if (known == null) {
-                    removed.add(place.child(field.getKey()).toString());
+                    report(place.child(field.getKey()));
                 } else {
                     metadata(field.getValue(), known, place.child(field.getKey()));
                 }
                 return known == null;
             });
+        }
+    }
+
+    private void report(Path field) {
+        if (!budget.isSpent()) {
+            String path = field.toString();
+            budget.take(path.length());
+            removed.add(path);
         }
     }
 

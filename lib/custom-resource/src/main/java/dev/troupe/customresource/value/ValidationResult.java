@@ -1,6 +1,7 @@
 package dev.troupe.customresource.value;
 
 import dev.troupe.api.FieldError;
+import dev.troupe.api.MessageBudget;
 import dev.troupe.api.validation.common.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ public final class ValidationResult {
     private final Set<FieldError> known = new HashSet<>(0);
 
     private int matches;
+    private long chars;
 
     /** Counts a passed check. Among alternatives that all fail, the one with the most is reported. */
     void match() {
@@ -37,7 +39,8 @@ public final class ValidationResult {
         if (errors == null) {
             errors = new ArrayList<>();
         }
-        if (known.add(error)) {
+        if (chars < MessageBudget.MAX_CHARS && known.add(error)) {
+            chars += error.length();
             errors.add(error);
         }
     }
@@ -61,6 +64,7 @@ public final class ValidationResult {
         if (errors != null) {
             List<FieldError> forgotten = errors.subList(size, errors.size());
             forgotten.forEach(known::remove);
+            chars -= forgotten.stream().mapToLong(FieldError::length).sum();
             forgotten.clear();
         }
     }

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.defaults.AppArmorAnnotations;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The fields in a pod's spec that admission set at its creation, and the pod's own resources, which older clients do not
@@ -45,9 +47,10 @@ final class AdmittedFields {
         if (ofClass) {
             nodeSelector(before, spec);
         }
+        Set<List<String>> tolerated = new HashSet<>();
+        spec.path(TOLERATIONS).forEach(toleration -> tolerated.add(taint(toleration)));
         for (JsonNode toleration : before.path(TOLERATIONS)) {
-            if ((ofClass || isFilledIn(toleration))
-                    && spec.path(TOLERATIONS).valueStream().noneMatch(each -> covers(each, toleration))) {
+            if ((ofClass || isFilledIn(toleration)) && tolerated.add(taint(toleration))) {
                 tolerations(spec).add(toleration);
             }
         }
@@ -84,8 +87,7 @@ final class AdmittedFields {
                 && Json.text(toleration, "effect").equals("NoExecute");
     }
 
-    private static boolean covers(JsonNode toleration, JsonNode filledIn) {
-        return Json.text(toleration, "key").equals(Json.text(filledIn, "key"))
-                && Json.text(toleration, "effect").equals(Json.text(filledIn, "effect"));
+    private static List<String> taint(JsonNode toleration) {
+        return List.of(Json.text(toleration, "key"), Json.text(toleration, "effect"));
     }
 }

@@ -1,7 +1,7 @@
 package dev.troupe.engine.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.troupe.api.Conditions;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.protocol.journal.DomainEvent;
 import java.util.ArrayList;
@@ -23,8 +23,9 @@ final class PodTransitions {
             return facts;
         }
         for (String list : List.of("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")) {
+            JsonNode oldContainers = index(oldStatus.path(list), "name");
             for (JsonNode container : status.path(list)) {
-                containerFacts(named(oldStatus.path(list), "name", container.path("name")), container, facts);
+                containerFacts(oldContainers.path(Json.text(container, "name")), container, facts);
             }
         }
         String phase = status.path("phase").asText("");
@@ -32,8 +33,9 @@ final class PodTransitions {
         if (!phase.equals(oldPhase)) {
             facts.add(new DomainEvent.PodPhaseChanged(oldPhase, phase));
         }
+        JsonNode oldConditions = index(oldStatus.path("conditions"), "type");
         for (JsonNode condition : status.path("conditions")) {
-            JsonNode old = Conditions.in(oldStatus.path("conditions"), Json.text(condition, "type"));
+            JsonNode old = oldConditions.path(Json.text(condition, "type"));
             if (!old.path("status").equals(condition.path("status"))) {
                 facts.add(new DomainEvent.ConditionChanged(
                         condition.path("type").asText(),
@@ -59,12 +61,10 @@ final class PodTransitions {
         }
     }
 
-    private static JsonNode named(JsonNode list, String field, JsonNode value) {
-        for (JsonNode entry : list) {
-            if (entry.path(field).equals(value)) {
-                return entry;
-            }
-        }
-        return com.fasterxml.jackson.databind.node.MissingNode.getInstance();
+    /** The first element for each value of a field. */
+    private static JsonNode index(JsonNode list, String field) {
+        ObjectNode index = Json.object();
+        list.forEach(entry -> index.putIfAbsent(Json.text(entry, field), entry));
+        return index;
     }
 }

@@ -9,6 +9,8 @@ import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.api.view.OwnerReferenceView;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,8 @@ import java.util.Set;
  */
 public record ObjectHeader(
         String uid, Map<String, String> labels, List<Owner> owners, boolean terminating, String nodeName) {
+
+    private static final int FEW_LABELS = 100;
 
     /** An owner reference. */
     public record Owner(
@@ -104,9 +108,14 @@ public record ObjectHeader(
         }
         return new ObjectHeader(
                 metadata.uid(),
-                Map.copyOf(metadata.labels()),
+                copy(metadata.labels()),
                 List.copyOf(owners),
                 metadata.isTerminating(),
                 tree.path("spec").path("nodeName").asText(""));
+    }
+
+    /** The compact maps of the JDK take quadratic time for many similar keys. */
+    private static Map<String, String> copy(Map<String, String> labels) {
+        return labels.size() <= FEW_LABELS ? Map.copyOf(labels) : Collections.unmodifiableMap(new HashMap<>(labels));
     }
 }

@@ -42,6 +42,8 @@ public record StoredObject(
 
     private static final byte[] RESOURCE_VERSION = "\"resourceVersion\":\"".getBytes(StandardCharsets.UTF_8);
     private static final byte[] RESOURCE_VERSION_END = "\",".getBytes(StandardCharsets.UTF_8);
+    private static final int LABEL_BYTES = 120;
+    private static final int OWNER_BYTES = 300;
     private static final int DECIMAL = 10;
     private static final int MAX_DIGITS = 19;
 
@@ -144,6 +146,19 @@ public record StoredObject(
             gaps.set(known);
         }
         return known;
+    }
+
+    /** Returns whether work on its tree belongs to {@link LargeWork}. */
+    @JsonIgnore
+    public boolean isLarge() {
+        return body.length > LargeWork.BYTES;
+    }
+
+    /** Returns an estimate of the heap for its text and its header, in which short labels take ten times their text. */
+    public long heapBytes() {
+        return body.length
+                + (long) header.labels().size() * LABEL_BYTES
+                + (long) header.owners().size() * OWNER_BYTES;
     }
 
     /** Returns the length of {@link #json()} in bytes. */

@@ -1,5 +1,6 @@
 package dev.troupe.protocol.object;
 
+import dev.troupe.api.MessageBudget;
 import java.util.List;
 
 /**
@@ -10,6 +11,9 @@ import java.util.List;
  * @param warnings warnings for the client
  */
 public record WriteResponse(StoredObject object, Outcome outcome, List<String> warnings) {
+    public WriteResponse {
+        warnings = MessageBudget.first(warnings);
+    }
 
     /** The effect of a write. */
     public enum Outcome {

@@ -4,21 +4,31 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.FieldError;
 import dev.troupe.api.FieldError.Type;
+import dev.troupe.api.MessageBudget;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the validation errors of one object in order. */
+/** Collects the validation errors of one object in order, as many as a {@link MessageBudget} allows. */
 public final class Errors {
     public static final String NEGATIVE = "must be greater than or equal to 0";
     public static final String NOT_POSITIVE = "must be greater than zero";
     public static final String IMMUTABLE = "field is immutable";
 
     private final @Nullable JsonNode before;
+    // Each element of a long list may ask about all its siblings.
+    private final Map<String, Set<String>> oldValues = new HashMap<>();
+    private final Map<String, Boolean> oldGaps = new HashMap<>();
+
+    private final MessageBudget budget = new MessageBudget();
     private @Nullable List<FieldError> list;
+    private int count;
 
     public Errors() {
         this(null);
@@ -32,17 +42,26 @@ public final class Errors {
     /** Whether the field, or a sibling of it in a list, had this value already. */
     public boolean isKept(Path path, String value) {
         return before != null
-                && path.in(before)
-                        .flatMap(old -> Stream.of(Fields.text(old), Fields.text(old, "ip")))
-                        .anyMatch(old -> !old.isEmpty() && old.strip().equals(value));
+                && oldValues
+                        .computeIfAbsent(path.withoutIndices(), _ -> values(path.in(before)))
+                        .contains(value);
+    }
+
+    private static Set<String> values(Stream<JsonNode> fields) {
+        return fields.flatMap(old -> Stream.of(Fields.text(old), Fields.text(old, "ip")))
+                .filter(old -> !old.isEmpty())
+                .map(String::strip)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the struct at this path, or a sibling of it in a list, existed without this field already. */
     public boolean lackedAlready(Path path, String field) {
         return before != null
-                && path.in(before)
-                        .anyMatch(
-                                old -> old.isObject() && Fields.text(old, field).isEmpty());
+                && oldGaps.computeIfAbsent(
+                        path.child(field).withoutIndices(),
+                        _ -> path.in(before)
+                                .anyMatch(old -> old.isObject()
+                                        && Fields.text(old, field).isEmpty()));
     }
 
     /** The errors without duplicates; rules that share checks may report the same one twice. */
@@ -58,7 +77,12 @@ public final class Errors {
     }
 
     public int size() {
-        return list == null ? 0 : list.size();
+        return count;
+    }
+
+    /** Whether further errors are dropped, so that a rule need not search for them. */
+    public boolean isFull() {
+        return budget.isSpent();
     }
 
     public void required(Path path, String detail) {
@@ -148,7 +172,10 @@ public final class Errors {
         if (list == null) {
             list = new ArrayList<>();
         }
-        list.add(error);
+        count++;
+        if (budget.take(error.length())) {
+            list.add(error);
+        }
     }
 
     private static String supportedValues(List<String> supported) {
@@ -162,7 +189,7 @@ public final class Errors {
         return quoted.append('"').toString();
     }
 
-    private static String show(JsonNode value) {
-        return value.isMissingNode() ? "null" : value.toString();
+    private String show(JsonNode value) {
+        return value.isMissingNode() || isFull() ? "null" : value.toString();
     }
 }

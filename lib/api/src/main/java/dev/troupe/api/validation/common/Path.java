@@ -58,6 +58,11 @@ public final class Path {
         };
     }
 
+    /** Returns the same text for all paths that have the same values {@link #in} an object. */
+    String withoutIndices() {
+        return (parent == null ? "" : parent.withoutIndices()) + (step == Step.INDEX ? "[]" : "." + name);
+    }
+
     /** Returns the path as an error shows it. For the object itself, that is Go's text for a missing path. */
     public String field() {
         return this == ROOT ? "<nil>" : toString();

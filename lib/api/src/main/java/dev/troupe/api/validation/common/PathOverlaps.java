@@ -1,8 +1,13 @@
 package dev.troupe.api.validation.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.MessageBudget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds files of one volume with the same path, or with one path inside the other. */
 public final class PathOverlaps {
@@ -16,12 +21,6 @@ public final class PathOverlaps {
                 end--;
             }
             return new File(path.substring(0, end), source);
-        }
-
-        boolean overlaps(File other) {
-            return !path.isEmpty()
-                    && !other.path.isEmpty()
-                    && ((path + "/").startsWith(other.path + "/") || (other.path + "/").startsWith(path + "/"));
         }
 
         @Override
@@ -51,13 +50,30 @@ public final class PathOverlaps {
     }
 
     private static void compare(List<File> files, String title, List<String> warnings) {
-        for (int i = 0; i < files.size(); i++) {
-            for (File earlier : files.subList(0, i)) {
-                if (files.get(i).overlaps(earlier)) {
-                    warnings.add(title + "): overlapping paths: " + files.get(i) + " with " + earlier);
-                }
+        NavigableMap<String, File> apart = new TreeMap<>();
+        MessageBudget budget = new MessageBudget();
+        for (File file : files) {
+            if (file.path().isEmpty() || budget.isSpent()) {
+                continue;
+            }
+            File earlier = overlapped(file.path() + "/", apart);
+            if (earlier == null) {
+                apart.put(file.path() + "/", file);
+            } else {
+                warnings.add(title + "): overlapping paths: " + file + " with " + earlier);
+                budget.take(warnings.getLast().length());
             }
         }
+    }
+
+    /** No key starts with another one, so only the two neighbours of a path can contain it, or lie in it. */
+    private static @Nullable File overlapped(String path, NavigableMap<String, File> apart) {
+        Map.Entry<String, File> before = apart.floorEntry(path);
+        if (before != null && path.startsWith(before.getKey())) {
+            return before.getValue();
+        }
+        Map.Entry<String, File> after = apart.higherEntry(path);
+        return after != null && after.getKey().startsWith(path) ? after.getValue() : null;
     }
 
     private static List<File> projected(JsonNode source) {

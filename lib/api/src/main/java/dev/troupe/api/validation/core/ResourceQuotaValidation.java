@@ -13,6 +13,7 @@ import dev.troupe.api.validation.common.NameRule;
 import dev.troupe.api.validation.common.Path;
 import dev.troupe.api.validation.common.ResourceQuantities;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,12 +84,11 @@ public final class ResourceQuotaValidation implements KindValidation {
     private static void scopes(JsonNode spec, Set<String> hard, Errors errors) {
         JsonNode scopes = Fields.list(spec, "scopes");
         Path path = Path.SPEC.child("scopes");
-        for (JsonNode scope : scopes) {
-            String name = Fields.text(scope);
+        for (String name : new LinkedHashSet<>(Json.texts(scopes))) {
             if (!isScope(name)) {
                 errors.invalid(path, scopes, "unsupported scope");
             }
-            if (hard.stream().anyMatch(resource -> !isValidFor(name, resource))) {
+            if (!errors.isFull() && hard.stream().anyMatch(resource -> !isValidFor(name, resource))) {
                 errors.invalid(path, scopes, "unsupported scope applied to resource");
             }
         }
@@ -103,11 +103,11 @@ public final class ResourceQuotaValidation implements KindValidation {
         Set<String> names = new HashSet<>();
         for (JsonNode expression : Fields.list(selector, "matchExpressions")) {
             String scope = Fields.text(expression, "scopeName");
-            names.add(scope);
+            boolean isNew = names.add(scope);
             if (!isScope(scope)) {
                 errors.invalid(path.child("scopeName"), scope, "unsupported scope");
             }
-            if (hard.stream().anyMatch(resource -> !isValidFor(scope, resource))) {
+            if (isNew && !errors.isFull() && hard.stream().anyMatch(resource -> !isValidFor(scope, resource))) {
                 errors.invalid(path, shown(selector), "unsupported scope applied to resource");
             }
             operator(expression, scope, path, errors);

@@ -3,13 +3,16 @@ package dev.troupe.api.validation.networking;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.AddressRange;
+import dev.troupe.api.IpAddress;
 import dev.troupe.api.validation.common.Errors;
 import dev.troupe.api.validation.common.Fields;
 import dev.troupe.api.validation.common.KindValidation;
 import dev.troupe.api.validation.common.NameRule;
 import dev.troupe.api.validation.common.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Validates IPAddressPools: valid ranges without common addresses. */
 public final class AddressPoolValidation implements KindValidation {
@@ -41,7 +44,7 @@ public final class AddressPoolValidation implements KindValidation {
         } else if (!announce.isEmpty() && !ANNOUNCEMENTS.contains(announce)) {
             errors.notSupported(Path.SPEC.child("announce"), announce, ANNOUNCEMENTS);
         }
-        List<AddressRange> ranges = new ArrayList<>();
+        NavigableMap<IpAddress, AddressRange> ranges = new TreeMap<>();
         for (int i = 0; i < addresses.size(); i++) {
             String text = Fields.text(addresses.get(i));
             AddressRange range;
@@ -58,10 +61,11 @@ public final class AddressPoolValidation implements KindValidation {
                 errors.invalid(all.index(i), text, "must not contain loopback, link-local or multicast addresses");
             } else if (range.first().isV4() && range.size() > MAX_ADDRESSES) {
                 errors.invalid(all.index(i), text, "must have at most " + MAX_ADDRESSES + " addresses");
-            } else if (ranges.stream().anyMatch(range::overlaps)) {
+            } else if (ranges.floorEntry(range.last()) instanceof Map.Entry<IpAddress, AddressRange> nearest
+                    && range.overlaps(nearest.getValue())) {
                 errors.invalid(all.index(i), text, "must not overlap with another range of the pool");
             } else {
-                ranges.add(range);
+                ranges.put(range.first(), range);
             }
         }
     }

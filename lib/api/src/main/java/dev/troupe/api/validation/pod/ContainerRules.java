@@ -81,7 +81,7 @@ final class ContainerRules {
     }
 
     private static void ephemeral(JsonNode containers, Set<String> names, PodScope pod, Path path, Errors errors) {
-        Set<String> targets = Set.copyOf(names);
+        Set<String> targets = new HashSet<>(names);
         int i = 0;
         for (JsonNode container : containers) {
             Path at = path.index(i++);

@@ -8,6 +8,7 @@ import dev.troupe.api.validation.common.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Validates {@code volumeMounts} and {@code volumeDevices} of a container. */
 final class MountRules {
@@ -18,13 +19,15 @@ final class MountRules {
 
     static void check(JsonNode container, PodScope pod, Path path, Errors errors) {
         JsonNode devices = Fields.list(container, "volumeDevices");
+        Set<String> deviceNames = texts(devices, "name");
+        Set<String> devicePaths = texts(devices, "devicePath");
         Set<String> mountPaths = new HashSet<>();
         Path mounts = path.child("volumeMounts");
         int i = 0;
         for (JsonNode mount : Fields.list(container, "volumeMounts")) {
             Path at = mounts.index(i++);
             mount(mount, pod, mountPaths, at, errors);
-            overlap(mount, devices, at, errors);
+            overlap(mount, deviceNames, devicePaths, at, errors);
             // Kubernetes reports the following errors for the list, not for its element.
             subPaths(mount, at, mounts, errors);
             propagation(mount, container, mounts, errors);
@@ -50,17 +53,20 @@ final class MountRules {
         }
     }
 
-    private static void overlap(JsonNode mount, JsonNode devices, Path path, Errors errors) {
+    private static void overlap(
+            JsonNode mount, Set<String> deviceNames, Set<String> devicePaths, Path path, Errors errors) {
         String name = Fields.text(mount, "name");
         String mountPath = Fields.text(mount, "mountPath");
-        for (JsonNode device : devices) {
-            if (Fields.text(device, "name").equals(name)) {
-                errors.invalid(path.child("name"), name, "must not already exist in volumeDevices");
-            }
-            if (Fields.text(device, "devicePath").equals(mountPath)) {
-                errors.invalid(path.child("mountPath"), mountPath, "must not already exist as a path in volumeDevices");
-            }
+        if (deviceNames.contains(name)) {
+            errors.invalid(path.child("name"), name, "must not already exist in volumeDevices");
         }
+        if (devicePaths.contains(mountPath)) {
+            errors.invalid(path.child("mountPath"), mountPath, "must not already exist as a path in volumeDevices");
+        }
+    }
+
+    private static Set<String> texts(JsonNode list, String field) {
+        return list.valueStream().map(item -> Fields.text(item, field)).collect(Collectors.toSet());
     }
 
     private static void subPaths(JsonNode mount, Path at, Path mounts, Errors errors) {

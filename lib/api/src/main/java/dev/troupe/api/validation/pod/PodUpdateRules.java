@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Validates changes of a Pod's spec, of which only a few are possible. */
 public final class PodUpdateRules {
@@ -71,12 +73,10 @@ public final class PodUpdateRules {
     }
 
     private static void tolerations(JsonNode before, JsonNode after, Errors errors) {
+        Set<List<String>> kept =
+                after.valueStream().map(PodUpdateRules::withoutSeconds).collect(Collectors.toSet());
         for (JsonNode old : before) {
-            boolean kept = false;
-            for (JsonNode next : after) {
-                kept |= SemanticEquality.equal(withoutSeconds(old), withoutSeconds(next));
-            }
-            if (!kept) {
+            if (!kept.contains(withoutSeconds(old))) {
                 errors.forbidden(
                         Path.SPEC.child("tolerations"),
                         "existing toleration can not be modified except its tolerationSeconds");
@@ -85,8 +85,10 @@ public final class PodUpdateRules {
         }
     }
 
-    private static JsonNode withoutSeconds(JsonNode toleration) {
-        return toleration instanceof ObjectNode object ? object.deepCopy().without("tolerationSeconds") : toleration;
+    private static List<String> withoutSeconds(JsonNode toleration) {
+        return Stream.of("key", "operator", "value", "effect")
+                .map(field -> Fields.text(toleration, field))
+                .toList();
     }
 
     private static void schedulingGates(JsonNode before, JsonNode after, Errors errors) {

@@ -11,6 +11,12 @@ import java.util.Map;
 
 /** Warns about conflicting container ports. One instance checks one pod. */
 final class PortWarnings {
+    /** A port is compared with the first ones of its number. All pairs would be billions. */
+    private static final int MAX_COMPARED = 32;
+
+    /** No client is shown more. */
+    private static final int MAX_WARNINGS = 1000;
+
     private final List<String> warnings;
     private final Map<String, List<Place>> ports = new HashMap<>();
     private final Map<String, Path> names = new HashMap<>();
@@ -30,8 +36,12 @@ final class PortWarnings {
             }
             String key = Fields.number(port, "containerPort") + "/" + Fields.text(port, "protocol");
             List<Place> others = ports.computeIfAbsent(key, none -> new ArrayList<>());
-            others.forEach(other -> compare(at, port, other));
-            others.add(new Place(at, port));
+            if (warnings.size() < MAX_WARNINGS) {
+                others.forEach(other -> compare(at, port, other));
+            }
+            if (others.size() < MAX_COMPARED) {
+                others.add(new Place(at, port));
+            }
         }
     }
 

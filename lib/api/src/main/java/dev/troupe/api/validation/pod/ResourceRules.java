@@ -176,7 +176,7 @@ public final class ResourceRules {
             if (!seen.add(key)) {
                 errors.duplicate(at, key);
             }
-            if (!known.contains(name)) {
+            if (!known.contains(name) && !errors.isFull()) {
                 errors.notFound(
                         at,
                         name,
