@@ -20,7 +20,8 @@ export function Scale(props: DialogProps) {
   const autoscalerKind = kindByKey(kinds, "horizontalpodautoscalers.autoscaling");
   const autoscalers = useList(autoscalerKind, { namespace });
   const scale = `${path(props)}/scale`;
-  const [present, setPresent] = useState(props.object.spec?.replicas);
+  const replicas = props.object.spec?.replicas;
+  const [present, setPresent] = useState(typeof replicas === "number" ? replicas : undefined);
   const [typed, setTyped] = useState<string | null>(null);
   // A custom kind may keep the number in any field.
   useEffect(() => {

@@ -168,6 +168,9 @@ export const reason = (failure: unknown) => (failure instanceof Refusal ? failur
 /** Whether the cluster has not answered. A proxy in front of it says so with 502. */
 export const isLost = (failure: unknown) => !(failure instanceof Refusal) || failure.code === 502;
 
+/** Whether a write may have been done in spite of its failure. */
+export const isUncertain = (failure: unknown) => !(failure instanceof Refusal) || failure.code >= 500;
+
 /** Whether the same request may succeed soon. */
 export const isPassing = (failure: unknown) => isLost(failure) || [429, 503, 504].includes((failure as Refusal).code);
 

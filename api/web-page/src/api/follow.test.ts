@@ -50,6 +50,7 @@ test("a lost connection is reported, and the collection continues when it is bac
 
 test("the rows of a table follow their changes", async () => {
   const table = (status: string, resourceVersion: string) => ({
+    apiVersion: "meta.k8s.io/v1",
     kind: "Table",
     metadata: { resourceVersion },
     rows: [{ cells: ["a", status], object: pod("a", resourceVersion) }],

@@ -64,7 +64,9 @@ export interface Follower {
 
 function rowsOf(answer: Answer, isList: boolean): Row[] {
   const printed = Date.now();
-  if (answer.kind === "Table") return (answer.rows ?? []).map(({ cells, object }) => ({ ...object, cells, printed }));
+  // A custom kind may have this name too.
+  const isTable = answer.kind === "Table" && answer.apiVersion === "meta.k8s.io/v1";
+  if (isTable) return (answer.rows ?? []).map(({ cells, object }) => ({ ...object, cells, printed }));
   if (!isList) return [answer as KubeObject];
   // The items of a list do not say what they are.
   const type = { apiVersion: answer.apiVersion, kind: answer.kind?.replace(/List$/, "") ?? "" };

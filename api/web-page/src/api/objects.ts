@@ -174,11 +174,37 @@ export function title({ metadata: { namespace, name } }: Pick<KubeObject, "metad
   return namespace ? `${namespace}/${name}` : name;
 }
 
-export function condition(object: KubeObject, type: string): Condition | undefined {
-  const all = object.status?.conditions;
-  // A custom kind may have anything under this name.
-  return Array.isArray(all) ? all.find((one) => one?.type === type) : undefined;
+/** A custom kind may have anything in place of the conditions, and of their fields. */
+const storedConditions = ({ status }: KubeObject) => (Array.isArray(status?.conditions) ? status.conditions : []);
+
+function asText(value: unknown): string | undefined {
+  if (value === undefined || value === null) return undefined;
+  return typeof value === "string" ? value : JSON.stringify(value);
 }
+
+const withTexts = ({ type, status, reason, message, lastTransitionTime }: Condition): Condition => ({
+  type,
+  status: asText(status) ?? "",
+  reason: asText(reason),
+  message: asText(message),
+  lastTransitionTime: asText(lastTransitionTime),
+});
+
+export const conditions = (object: KubeObject) =>
+  storedConditions(object)
+    .filter((one) => typeof one?.type === "string")
+    .map(withTexts);
+
+export function condition(object: KubeObject, type: string): Condition | undefined {
+  const found = storedConditions(object).find((one) => one?.type === type);
+  return found && withTexts(found);
+}
+
+/** The kind of an object; empty for custom kinds, which may have the same names, and for others of a group with a domain. */
+export const coreKind = ({ apiVersion, kind }: KubeObject) => (apiVersion?.includes(".") ? "" : kind);
+
+/** The first of some times. */
+export const earliest = (times: (string | undefined)[]) => times.filter(Boolean).sort()[0];
 
 /** The time of an Event. */
 export function eventTime(event: KubeObject): string {

@@ -1,5 +1,13 @@
 import { nodeStatus, podStatus, podTone, type Tone, toneOf } from "./health";
-import { type Condition, type ContainerState, type ContainerStatus, condition, type KubeObject } from "./objects";
+import {
+  type Condition,
+  type ContainerState,
+  type ContainerStatus,
+  condition,
+  coreKind,
+  earliest,
+  type KubeObject,
+} from "./objects";
 import { restartedContainer } from "./restarts";
 
 /** How an object is doing. */
@@ -61,13 +69,24 @@ function ofNode(node: KubeObject): Status {
   return { text, tone: toneOf(text), why: node.spec?.unschedulable ? "The node is cordoned, and gets no new pods." : "" };
 }
 
+function failureOf(workload: KubeObject): Condition | undefined {
+  // An undone rollout counts as failed for a while, but the workload runs as before.
+  const isUndone = ["Undoing", "Undone"].includes(condition(workload, "Guarded")?.reason ?? "");
+  const progress = isUndone ? undefined : condition(workload, "Progressing");
+  return condition(workload, "ReplicaFailure") ?? (progress?.status === "False" ? progress : undefined);
+}
+
+/** Since when a workload says that it is unavailable or stuck; undefined if it says neither. */
+export function failingSince(workload: KubeObject): string | undefined {
+  const available = condition(workload, "Available");
+  const alarms = [failureOf(workload), available?.status === "False" ? available : undefined];
+  return earliest(alarms.map((alarm) => alarm?.lastTransitionTime));
+}
+
 function ofWorkload(object: KubeObject, ready = 0, wanted = 1): Status {
   const text = `${ready}/${wanted} ready`;
-  // An undone rollout counts as failed for a while, but the workload runs as before.
-  const isUndone = ["Undoing", "Undone"].includes(condition(object, "Guarded")?.reason ?? "");
-  const progress = isUndone ? undefined : condition(object, "Progressing");
-  const failure = condition(object, "ReplicaFailure") ?? (progress?.status === "False" ? progress : undefined);
-  if (failure) return { text: `${text}, stuck`, tone: "bad", why: explained(failure), since: failure.lastTransitionTime };
+  const failure = failureOf(object);
+  if (failure) return { text: `${text}, stuck`, tone: "bad", why: explained(failure), since: failingSince(object) };
   const since = condition(object, "Available")?.lastTransitionTime ?? object.metadata.creationTimestamp;
   const { replicas = 0, updatedReplicas = 0 } = object.status ?? {};
   const isUpdating = object.kind === "Deployment" && updatedReplicas < replicas && toneOf(text) === "good";
@@ -94,8 +113,8 @@ function ofJob(job: KubeObject): Status {
 
 /** What an object of any kind says about its present state; undefined if it says nothing. For pods, see `statusAt`. */
 export function statusOf(object: KubeObject): Status | undefined {
-  const { apiVersion, kind, metadata, spec, status } = object;
-  const builtIn = apiVersion?.includes(".") ? "" : kind;
+  const { metadata, spec, status } = object;
+  const builtIn = coreKind(object);
   if (builtIn === "Pod") return ofPod(object);
   if (metadata.deletionTimestamp) return { text: "Terminating", tone: "busy", why: "", since: metadata.deletionTimestamp };
   switch (builtIn) {
@@ -131,7 +150,7 @@ export function statusOf(object: KubeObject): Status | undefined {
 /** As `statusOf`, but a pod that runs between two crashes is failing. @param now the moment that is shown */
 export function statusAt(object: KubeObject, now: number): Status | undefined {
   const status = statusOf(object);
-  const isRunning = object.kind === "Pod" && !object.metadata.deletionTimestamp && status?.tone !== "bad";
+  const isRunning = coreKind(object) === "Pod" && !object.metadata.deletionTimestamp && status?.tone !== "bad";
   const container = isRunning ? restartedContainer(object, now) : undefined;
   const ended = container?.lastState?.terminated;
   if (!container || !ended) return status;

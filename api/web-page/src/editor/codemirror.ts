@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { yaml } from "@codemirror/lang-yaml";
 import { foldGutter, foldKeymap, HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { search, searchKeymap } from "@codemirror/search";
-import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
+import { Annotation, Compartment, EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { documentAt, type Place, placeOf } from "./outline";
@@ -78,6 +78,7 @@ export function openSheet(host: HTMLElement, typed: (text: string) => void, sugg
   // In a shadow root CodeMirror constructs its style sheets. Elsewhere it writes them as text, which the page's policy blocks.
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   const mode = new Compartment();
+  const undoHistory = new Compartment();
   const view = new EditorView({
     root,
     parent: root,
@@ -87,7 +88,7 @@ export function openSheet(host: HTMLElement, typed: (text: string) => void, sugg
       foldGutter(),
       highlightActiveLineGutter(),
       highlightSpecialChars(),
-      history(),
+      undoHistory.of(history()),
       search({ top: true }),
       yaml(),
       syntaxHighlighting(colours),
@@ -110,7 +111,9 @@ export function openSheet(host: HTMLElement, typed: (text: string) => void, sugg
       }
       const old = view.state.doc.toString();
       if (old === text) return;
-      view.dispatch({ changes: difference(old, text), annotations: [shown.of(true), Transaction.addToHistory.of(false)] });
+      // The history starts anew. Its steps belong to the old text, and would put their characters into other fields of this one.
+      view.dispatch({ changes: difference(old, text), annotations: shown.of(true), effects: undoHistory.reconfigure([]) });
+      view.dispatch({ effects: undoHistory.reconfigure(history()) });
     },
     close: () => view.destroy(),
   };

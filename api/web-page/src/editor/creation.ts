@@ -1,4 +1,4 @@
-import { type Api, Refusal, warnings } from "../api/api";
+import { type Api, isUncertain, Refusal, reason, warnings } from "../api/api";
 import { type Kind, kindByName, pathOf } from "../api/discovery";
 import type { Manifest } from "./manifest";
 
@@ -34,6 +34,8 @@ export async function create(api: Api, { manifest, path }: Planned, onlyCheck: b
       headers: { "Content-Type": "application/yaml" },
     });
   } catch (failure) {
+    if (!onlyCheck && isUncertain(failure))
+      throw new Refusal(504, `${titleOf(manifest)} may have been created: ${reason(failure)}`);
     throw failure instanceof Refusal ? new Refusal(failure.code, `${titleOf(manifest)}: ${failure.message}`) : failure;
   }
 }
@@ -63,6 +65,7 @@ export async function check(api: Api, all: Planned[]): Promise<string> {
     } catch (failure) {
       const needed = failure instanceof Refusal ? missed(failure, all.slice(0, index)) : undefined;
       if (needed === undefined) throw failure;
+      await refuseErrorOfText(api, await standIn(one, all));
       unchecked.push(`${titleOf(one.manifest)} can be checked in full only when ${titleOf(needed)} exists.`);
     }
   }
@@ -75,18 +78,45 @@ const ERRORS_OF_TEXT = [400, 422];
 
 const DENIAL = /admission webhook ".*" denied the request|with binding '.*' denied request/;
 
+/** @returns whether the server accepts the object @throws Refusal if its text is wrong */
+async function refuseErrorOfText(api: Api, one: Planned): Promise<boolean> {
+  try {
+    await create(api, one, true);
+    return true;
+  } catch (failure) {
+    if (!(failure instanceof Refusal)) throw failure;
+    // A webhook with side effects refuses every dry run with the code of a malformed object.
+    const isAboutCheck = failure.message.includes("does not support dry run");
+    // Webhooks and policies deny with these codes too, perhaps only because an earlier object does not exist yet.
+    const isDenial = DENIAL.test(failure.message);
+    if (ERRORS_OF_TEXT.includes(failure.code) && !isAboutCheck && !isDenial) throw failure;
+    return false;
+  }
+}
+
+/** It cannot be deleted, and rarely has objects or limits that would get in the way. */
+const STAND_IN_NAMESPACE = "kube-public";
+const REFERENCES_OF_PODS = ["serviceAccountName", "serviceAccount", "priorityClassName", "runtimeClassName"];
+
+/** The server looks for what an object needs before it validates its fields. This copy for a dry run needs nothing new. */
+async function standIn(one: Planned, all: Planned[]): Promise<Planned> {
+  const { withValue } = await import("./manifest");
+  let { manifest, path } = one;
+  if (manifest.kind === "Pod") {
+    for (const field of REFERENCES_OF_PODS) manifest = withValue(manifest, ["spec", field], "null");
+  }
+  for (const { kind, name } of all.map((other) => other.manifest)) {
+    if (kind !== "Namespace" || !path.includes(`/namespaces/${name}/`)) continue;
+    path = path.replace(`/namespaces/${name}/`, `/namespaces/${STAND_IN_NAMESPACE}/`);
+    manifest = withValue(manifest, ["metadata", "namespace"], STAND_IN_NAMESPACE);
+  }
+  return { ...one, manifest, path };
+}
+
 /** @throws Refusal if the text of any object is wrong, so that a typing error does not leave half of them created */
 export async function refuseErrorsOfText(api: Api, all: Planned[]): Promise<void> {
   for (const one of all) {
-    try {
-      await create(api, one, true);
-    } catch (failure) {
-      if (!(failure instanceof Refusal)) throw failure;
-      // A webhook with side effects refuses every dry run with the code of a malformed object.
-      const isAboutCheck = failure.message.includes("does not support dry run");
-      // Webhooks and policies deny with these codes too, perhaps only because an earlier object does not exist yet.
-      const isDenial = DENIAL.test(failure.message);
-      if (ERRORS_OF_TEXT.includes(failure.code) && !isAboutCheck && !isDenial) throw failure;
-    }
+    const isAccepted = await refuseErrorOfText(api, one);
+    if (!isAccepted) await refuseErrorOfText(api, await standIn(one, all));
   }
 }

@@ -5,6 +5,15 @@ export interface Draft {
   /** the text from which it began */
   base: string;
   text: string;
+  /** a save that may have arrived, although no answer has said so */
+  sent?: Sent | undefined;
+}
+
+export interface Sent {
+  text: string;
+  /** the object before the save, and as the server's dry run has predicted it */
+  before: string;
+  after: string;
 }
 
 /** Only in memory, since a draft may be that of a Secret. */

@@ -1,15 +1,17 @@
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useAttempt } from "../actions/attempt";
-import { type Api, longer, pause, Refusal, reason, SHORTEST_PAUSE, warnings } from "../api/api";
+import { type Api, isUncertain, longer, pause, Refusal, reason, SHORTEST_PAUSE, warnings } from "../api/api";
 import { kindKey, pathOf } from "../api/discovery";
 import { type ObjectProps, title } from "../api/objects";
 import { withoutContent } from "../api/secrets";
 import { useCluster } from "../shell/context";
 import { Action, Problem } from "../ui";
 import { Conflict } from "./conflict";
-import { useDraft } from "./drafts";
-import { type Accepted, changesStatus, replace, yamlOf } from "./replace";
+import { type Draft, hasDraft, useDraft } from "./drafts";
+import { NO_LAYOUT } from "./merge";
+import { type Accepted, afterArrival, changesStatus, replace, yamlOf } from "./replace";
 import { type Review, ReviewDialog, reviewOf } from "./review";
+import { schemaOf, schemaReader } from "./schema";
 import { withoutOwners } from "./yaml";
 import { YamlField } from "./yaml-field";
 
@@ -39,6 +41,9 @@ function useStored(api: Api, path: string, version: string) {
 const STATUS_IS_REPORTED =
   "The cluster reports the status, and would ignore your change of it. Take that change back, or remove the whole status.";
 const NO_EFFECT = "There is nothing to save: with this text, the server would keep the object as it is.";
+const SAVE_AGAIN = "The page will tell you if it has arrived, and it is safe to save again.";
+
+const stateOf = ({ sent }: Draft) => (sent ? "These changes may have been saved." : "These changes are not saved yet.");
 
 /** An object as YAML that can be changed. What is typed stays until it is saved or discarded. */
 export default function Editor(props: ObjectProps) {
@@ -49,6 +54,7 @@ export default function Editor(props: ObjectProps) {
 /** Shows the content of a Secret only when the user asks, since others may see the screen. */
 function SecretEditor(props: ObjectProps) {
   const [isShown, setShown] = useState(false);
+  const { namespace, name } = props.object.metadata;
   const label = `YAML of Secret ${title(props.object)}`;
   return (
     <div class="editor">
@@ -57,6 +63,11 @@ function SecretEditor(props: ObjectProps) {
           {isShown ? "Hide the values" : "Show the values"}
         </button>
         {!isShown && <span class="muted">The text cannot be changed while its values are hidden.</span>}
+        {!isShown && hasDraft(pathOf(props.kind, namespace, name)) && (
+          <span role="status" class="editor-warning">
+            You have changes that are not saved yet. Show the values to see them.
+          </span>
+        )}
       </div>
       {isShown ? (
         <ObjectEditor {...props} />
@@ -77,20 +88,24 @@ function ObjectEditor({ kind, object }: ObjectProps) {
   const [review, setReview] = useState<Review | null>(null);
   /** the object as it is now, after somebody else has changed it */
   const [theirs, setTheirs] = useState("");
+  const schemasOf = useMemo(() => schemaReader(now), [now]);
+  const [layout, setLayout] = useState(NO_LAYOUT);
   const first = useRef<HTMLButtonElement>(null);
   const mayChange = moment === null && kind.verbs.includes("update") && can("update", kind, namespace);
   const draft = moment === null ? kept : undefined;
   const { base, text } = draft ?? { base: stored.text, text: stored.text };
 
-  const put = (onlyCheck: boolean, accepted: (result: Accepted) => Promise<string>) =>
-    attempt(async () => {
-      setTheirs("");
-      if (kind.subresources?.includes("status") && changesStatus({ base, text })) throw new Refusal(400, STATUS_IS_REPORTED);
-      const result = await replace(now, path, { base, text }, onlyCheck).finally(() => setReview(null));
-      if ("response" in result) return accepted(result);
-      setTheirs(result.theirs);
-      return "";
-    });
+  const put = async (onlyCheck: boolean, accepted: (result: Accepted) => Promise<string>) => {
+    setTheirs("");
+    if (kind.subresources?.includes("status") && changesStatus({ base, text })) throw new Refusal(400, STATUS_IS_REPORTED);
+    // It is read now, since the connection may be gone when a merge needs it.
+    const schemas = await schemasOf(kind);
+    setLayout({ schemas, schema: schemaOf(schemas, kind) });
+    const result = await replace(now, path, { base, text }, onlyCheck).finally(() => setReview(null));
+    if ("response" in result) return accepted(result);
+    setTheirs(result.theirs);
+    return "";
+  };
   const check = () =>
     put(true, async (result) => {
       const found = await reviewOf(result);
@@ -103,25 +118,44 @@ function ObjectEditor({ kind, object }: ObjectProps) {
       setReview(found);
       return "";
     });
-  const save = () =>
-    put(false, async ({ response }) => {
-      stored.show(await yamlOf(response));
-      keep(null);
-      return ["Saved.", ...warnings(response)].join(" ");
-    });
+  const save = async ({ before, after }: Review) => {
+    // A browser repeats a request whose connection breaks, so even a conflict may be with this save.
+    keep({ base, text, sent: { text, before, after } });
+    try {
+      return await put(false, async ({ response }) => {
+        stored.show(await yamlOf(response));
+        keep(null);
+        return ["Saved.", ...warnings(response)].join(" ");
+      });
+    } catch (failure) {
+      if (isUncertain(failure)) throw new Refusal(504, `The save has no clear result: ${reason(failure)}. ${SAVE_AGAIN}`);
+      keep({ base, text });
+      throw failure;
+    }
+  };
+  const rebase = (newBase: string, newText: string) => {
+    stored.show(newBase);
+    keep({ base: newBase, text: newText });
+    setTheirs("");
+  };
+  const present = theirs || stored.text;
+  useLayoutEffect(() => {
+    const rest = draft && !busy && present !== "" ? afterArrival(layout, draft, present) : null;
+    if (rest === null) return;
+    rebase(present, rest);
+    void attempt(async () => (rest === present ? "Saved." : "Saved, but not what you have typed since."));
+  }, [present, busy]);
   const discard = () => {
     keep(null);
     setTheirs("");
     forget();
   };
   const type = (typed: string) => {
-    keep({ base, text: typed });
+    keep({ ...draft, base, text: typed });
     if (said !== "") forget();
   };
   const resolve = (resolved: string) => {
-    stored.show(theirs);
-    keep({ base: theirs, text: resolved });
-    setTheirs("");
+    rebase(theirs, resolved);
     first.current?.focus();
   };
   const canAct = draft !== undefined && !busy;
@@ -129,23 +163,23 @@ function ObjectEditor({ kind, object }: ObjectProps) {
     <div class="editor">
       {mayChange ? (
         <div class="toolbar">
-          <button type="button" class="primary" ref={first} aria-disabled={!canAct} onClick={() => canAct && ask()}>
+          <button type="button" class="primary" ref={first} aria-disabled={!canAct} onClick={() => canAct && attempt(ask)}>
             Review and save
           </button>
-          <Action act={check} can={canAct}>
+          <Action act={() => attempt(check)} can={canAct}>
             Check
           </Action>
           <Action act={discard} can={canAct}>
             Discard changes
           </Action>
-          <span role="status">{said || (draft ? "These changes are not saved yet." : "")}</span>
+          <span role="status">{said || (draft && theirs === "" && !busy ? stateOf(draft) : "")}</span>
           <span class="muted editor-keys">Ctrl+Space completes, Ctrl+F searches</span>
         </div>
       ) : (
         <p class="muted">Read-only: {moment === null ? "you may not change this object." : "the past cannot be changed."}</p>
       )}
       <Problem text={problem || stored.problem} />
-      {draft && theirs !== "" && <Conflict draft={draft} theirs={theirs} resolve={resolve} />}
+      {draft && theirs !== "" && <Conflict draft={draft} layout={layout} theirs={theirs} resolve={resolve} />}
       <YamlField
         label={`YAML of ${kind.kind} ${title(object)}`}
         text={text}
@@ -157,7 +191,7 @@ function ObjectEditor({ kind, object }: ObjectProps) {
           name={`${kind.kind} ${title(object)}`}
           review={review}
           busy={busy}
-          save={save}
+          save={() => attempt(() => save(review))}
           close={() => setReview(null)}
         />
       )}

@@ -39,3 +39,7 @@ test("a List that cannot be divided is refused", () => {
   expect(() => manifests("kind: List\nitems: [a]")).toThrow("Each item of a List must be an object.");
   expect(() => manifests("kind: List\nitems: []\nitems: []")).toThrow(/^line 3: /);
 });
+
+test("the rest of a List loses only the indentation of the List", () => {
+  expect(joined(manifests(LIST).slice(1, 2))).toBe("apiVersion: v1\nkind: Pod\nmetadata:\n  name: b\n");
+});

@@ -1,4 +1,4 @@
-import { isMap, isSeq } from "yaml";
+import { isMap, isNode, isSeq } from "yaml";
 import { Refusal } from "../api/api";
 import { documents } from "./outline";
 import { parseLeniently, refuseErrors } from "./tree";
@@ -27,7 +27,7 @@ function objectsOf(text: string): Manifest[] {
   };
   const [apiVersion, kind] = [field("apiVersion"), field("kind")];
   // The server judges the syntax of each object. The page does so only for a text that it cannot pass on.
-  if (apiVersion === "" || kind === "" || kind === "List") refuseErrors(document);
+  if (apiVersion === "" || kind === "" || kind === "List") refuseErrors(document, text);
   if (kind !== "List") {
     return [{ text, apiVersion, kind, namespace: field("metadata", "namespace"), name: field("metadata", "name") }];
   }
@@ -47,5 +47,24 @@ function objectsOf(text: string): Manifest[] {
  */
 export const manifests = (text: string): Manifest[] => documents(text).flatMap(objectsOf);
 
+/** An object with another value in a field, if it has that field. */
+export function withValue(manifest: Manifest, path: string[], value: string): Manifest {
+  const { text } = manifest;
+  const node = parseLeniently(text).getIn(path, true);
+  if (!isNode(node) || !node.range) return manifest;
+  const [start, end] = node.range;
+  const length = text.slice(start, end).trimEnd().length;
+  return length === 0 ? manifest : { ...manifest, text: text.slice(0, start) + value + text.slice(start + length) };
+}
+
+/** An object in the first line and column. */
+function atStart({ text }: Manifest): string {
+  const indent = /^( *)[^#\s]/m.exec(text)?.[1]?.length ?? 0;
+  return text
+    .replace(new RegExp(`^ {0,${indent}}`, "gm"), "")
+    .replace(/^\n*/, "")
+    .replace(/\n?$/, "\n");
+}
+
 /** A text with these objects. */
-export const joined = (all: Manifest[]) => all.map(({ text }) => text.replace(/^\n*/, "").replace(/\n?$/, "\n")).join("---\n");
+export const joined = (all: Manifest[]) => all.map(atStart).join("---\n");

@@ -1,6 +1,15 @@
 import { expect, test } from "vitest";
-import { merge } from "./merge";
+import { merge as mergeWith, type Side } from "./merge";
+import type { Schema } from "./schema";
 import { toYaml } from "./yaml";
+
+const keyed = (...keys: string[]): Schema => ({
+  "x-kubernetes-list-map-keys": keys,
+  items: { properties: { protocol: { default: "TCP" } } },
+});
+const properties = { env: keyed("name"), items: keyed("name"), mounts: keyed("mountPath"), ports: keyed("port", "protocol") };
+const merge = (base: string, mine: string, theirs: string, winner?: Side) =>
+  mergeWith({ schemas: {}, schema: { properties } }, base, mine, theirs, winner);
 
 const pod = (image: string, env: Record<string, string>) =>
   toYaml({ env: Object.entries(env).map(([name, value]) => ({ name, value })), image });
@@ -34,6 +43,34 @@ test.each([
 test("two new orders are a conflict, and so are two changes of a list without names", () => {
   expect(merge(list("abc"), list("bac"), list("acb")).conflicts).toEqual(["items"]);
   expect(merge("args: [--debug, a]", "args: [--debug, b]", "args: [--pay, a]").conflicts).toEqual(["args"]);
+});
+
+test("a port without a name is known by its number and protocol, which has a default", () => {
+  const base = "ports: [{port: 80, protocol: TCP, to: 1}]";
+  const theirs = "ports: [{port: 80, protocol: TCP, to: 1}, {port: 80, protocol: UDP}]";
+  expect(merge(base, "ports: [{port: 80, to: 2}]", theirs)).toEqual({
+    text: toYaml({
+      ports: [
+        { port: 80, to: 2 },
+        { port: 80, protocol: "UDP" },
+      ],
+    }),
+    conflicts: [],
+  });
+});
+
+test("an item that both sides have replaced is a conflict, and does not become two", () => {
+  const mounts = (path: string) => `mounts: [{mountPath: ${path}}]`;
+  expect(merge(mounts("/a"), mounts("/b"), mounts("/c")).conflicts).toEqual(["mounts"]);
+});
+
+test("in a list without keys, the change of a removed item is a conflict, and that of another is none", () => {
+  const base = "rules: [{verb: get}, {verb: list}]";
+  expect(merge(base, "rules: [{verb: list}]", "rules: [{verb: delete}, {verb: list}]").conflicts).toEqual(["rules"]);
+  expect(merge(base, "rules: [{verb: list}]", "rules: [{verb: get}, {verb: watch}]")).toEqual({
+    text: toYaml({ rules: [{ verb: "watch" }] }),
+    conflicts: [],
+  });
 });
 
 test("a change within a map that the other side has removed is a conflict", () => {

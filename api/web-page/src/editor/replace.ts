@@ -1,8 +1,9 @@
 import { type Api, Refusal } from "../api/api";
 import type { Draft } from "./drafts";
-import { merge } from "./merge";
+import { type Layout, merge, NO_LAYOUT } from "./merge";
+import { refuseRoundedNumbers } from "./numbers";
 import { documents } from "./outline";
-import { fieldOf, isSame, treeOf } from "./tree";
+import { fieldOf, isFields, isSame, treeOf } from "./tree";
 import { differsOnlyInStatus, versioned } from "./versions";
 import { parseExactly, withoutOwners } from "./yaml";
 
@@ -20,8 +21,20 @@ export interface Accepted {
 /** The draft on top of a version in which only the status is new; null if the user has to decide. */
 function withNewStatus({ base, text }: Draft, theirs: string): string | null {
   if (!differsOnlyInStatus(base, theirs)) return null;
-  const merged = merge(base, text, theirs);
+  const merged = merge(NO_LAYOUT, base, text, theirs);
   return merged.conflicts.length === 0 ? merged.text : null;
+}
+
+/** @throws Refusal if the text is not one object that can be given the version of its base */
+function bodyOf({ base, text }: Draft): string {
+  const count = documents(text).length;
+  if (count === 0) throw new Refusal(400, "The text is empty. Discard changes brings it back, and Delete removes the object.");
+  if (count > 1)
+    throw new Refusal(400, "This tab edits one object, but a line with --- begins another. Use Create for new objects.");
+  const body = versioned(text, base);
+  if (body !== null) return body;
+  if (!isFields(fieldOf(treeOf(text), "metadata"))) throw new Refusal(400, "The text has no metadata, so it is no whole object.");
+  throw new Refusal(400, "metadata.resourceVersion is missing. Without it, changes of others could be overwritten.");
 }
 
 /**
@@ -31,12 +44,8 @@ function withNewStatus({ base, text }: Draft, theirs: string): string | null {
  * @returns the answer, or the object as it is now if somebody else has changed it
  */
 export async function replace(api: Api, path: string, draft: Draft, onlyCheck: boolean): Promise<Accepted | { theirs: string }> {
-  if (documents(draft.text).length > 1) {
-    throw new Refusal(400, "This tab edits one object, but a line with --- begins another. Use Create for new objects.");
-  }
-  let text = versioned(draft.text, draft.base);
-  if (text === null)
-    throw new Refusal(400, "metadata.resourceVersion is missing. Without it, changes of others could be overwritten.");
+  let text = bodyOf(draft);
+  refuseRoundedNumbers(draft);
   let replaced = draft.base;
   for (let attempt = 1; ; attempt++) {
     try {
@@ -60,6 +69,25 @@ export function changesStatus({ base, text }: Draft): boolean {
     return status !== undefined && !isSame(status, {}) && !isSame(status, fieldOf(treeOf(base), "status"));
   } catch (failure) {
     if (failure instanceof Refusal) return false;
+    throw failure;
+  }
+}
+
+/**
+ * Finds out whether a save without an answer has arrived.
+ *
+ * @param present the object as it is now
+ * @returns that text with what the user has typed since the save; null if it lacks the save, or if the user has to decide
+ */
+export function afterArrival(layout: Layout, { text, sent }: Draft, present: string): string | null {
+  if (sent === undefined || present === sent.before) return null;
+  try {
+    if (!isSame(treeOf(merge(layout, sent.before, sent.after, present).text), treeOf(present))) return null;
+    if (text === sent.text) return present;
+    const rest = merge(layout, sent.text, text, present);
+    return rest.conflicts.length === 0 ? rest.text : null;
+  } catch (failure) {
+    if (failure instanceof Refusal) return null;
     throw failure;
   }
 }

@@ -8,10 +8,12 @@ export interface Schema {
   type?: string;
   description?: string;
   enum?: unknown[];
+  default?: unknown;
   required?: string[];
   properties?: Record<string, Schema>;
   additionalProperties?: Schema | boolean;
   items?: Schema;
+  "x-kubernetes-list-map-keys"?: string[];
   "x-kubernetes-group-version-kind"?: { group: string; version: string; kind: string }[];
 }
 
@@ -32,7 +34,8 @@ function resolved(all: Schemas, schema: Schema): Schema {
   return reference ? { ...all[reference.slice(reference.lastIndexOf("/") + 1)], ...schema } : schema;
 }
 
-function child(all: Schemas, { items, properties = {}, additionalProperties }: Schema, step: string): Schema {
+/** The schema of a field or, for the step `ITEM`, of the items of a list. It is empty if it is not known. */
+export function child(all: Schemas, { items, properties = {}, additionalProperties }: Schema, step: string): Schema {
   const other = typeof additionalProperties === "object" ? additionalProperties : undefined;
   const named = Object.hasOwn(properties, step) ? properties[step] : other;
   return resolved(all, (step === ITEM ? items : named) ?? {});
@@ -40,15 +43,22 @@ function child(all: Schemas, { items, properties = {}, additionalProperties }: S
 
 const OPENING: Record<string, string> = { object: ":\n  ", array: ":\n  - " };
 
-/** The keys or values that an object of a kind may have at a place. */
-export function suggestions(all: Schemas, kind: Pick<Kind, "group" | "version" | "kind">, place: Place): Suggestion[] {
+type KindName = Pick<Kind, "group" | "version" | "kind">;
+
+/** The schema of a kind's objects. It is empty if it is not known. */
+export function schemaOf(all: Schemas, kind: KindName): Schema {
   const root = Object.values(all).find((schema) =>
     schema["x-kubernetes-group-version-kind"]?.some(
       (one) => one.group === kind.group && one.version === kind.version && one.kind === kind.kind,
     ),
   );
+  return root ?? {};
+}
+
+/** The keys or values that an object of a kind may have at a place. */
+export function suggestions(all: Schemas, kind: KindName, place: Place): Suggestion[] {
   const path = place.key === null ? place.path : [...place.path, place.key];
-  const schema = path.reduce((parent, step) => child(all, parent, step), root ?? {});
+  const schema = path.reduce((parent, step) => child(all, parent, step), schemaOf(all, kind));
   if (place.key !== null || schema.properties === undefined) {
     const values = schema.enum ?? (schema.type === "boolean" ? [true, false] : []);
     return values.map((value) => ({ label: `${value}`, insert: `${value}`, type: "", description: "", isRequired: false }));
@@ -62,7 +72,7 @@ export function suggestions(all: Schemas, kind: Pick<Kind, "group" | "version" |
     });
 }
 
-/** Reads the schemas of each group once, and again after a failure. Without them there is no completion. */
+/** Reads the schemas of each group once, and again after a failure. Without them there is no completion, and a merge has more conflicts. */
 export function schemaReader(api: Api): (kind: Kind) => Promise<Schemas> {
   const known = new Map<string, Promise<Schemas>>();
   return (kind) => {

@@ -1,4 +1,4 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, parseDocument, type Scalar } from "yaml";
+import { type Document, isAlias, isMap, isScalar, isSeq, parseDocument, type Scalar, visit } from "yaml";
 import { Refusal } from "../api/api";
 import { isPlain, Verbatim } from "./yaml";
 
@@ -27,11 +27,26 @@ export function isSame(a: Tree | undefined, b: Tree | undefined): boolean {
 }
 
 /** Parses a document as far as it can be read. All of its scalars are texts. */
-export const parseLeniently = (text: string) => parseDocument(text, { schema: "failsafe" });
+export const parseLeniently = (text: string) => parseDocument(text, { schema: "failsafe", uniqueKeys: false });
 
-/** @throws Refusal with the first syntax error of a document, if it has one */
-export function refuseErrors({ errors: [error] }: Document): void {
+/** The parser's own check compares each key with all others, which takes minutes for a large map. */
+function refuseRepeatedKeys(document: Document, text: string): void {
+  visit(document, {
+    Map(_key, { items }) {
+      const seen = new Set<unknown>();
+      for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+        if (seen.has(value)) throw new Refusal(400, `line ${text.slice(0, range?.[0]).split("\n").length}: the key is repeated`);
+        seen.add(value);
+      }
+    },
+  });
+}
+
+/** @throws Refusal with the first syntax error of a text's document, if it has one */
+export function refuseErrors(document: Document, text: string): void {
+  const [error] = document.errors;
   if (error) throw new Refusal(400, `line ${error.linePos?.[0].line}: ${error.message.replace(/ at line \d+.*/s, "")}`);
+  refuseRepeatedKeys(document, text);
 }
 
 function scalarOf({ value, type, tag }: Scalar): Tree {
@@ -45,7 +60,7 @@ function scalarOf({ value, type, tag }: Scalar): Tree {
 /** @throws Refusal if the text is not one valid document */
 export function treeOf(text: string): Tree {
   const document = parseLeniently(text);
-  refuseErrors(document);
+  refuseErrors(document, text);
   let aliasedNodes = 0;
   const convert = (node: unknown, aliases: unknown[]): Tree => {
     if (aliases.length > 0) aliasedNodes++;

@@ -1,9 +1,10 @@
 const STATUS = /^status:.*\n(?: .*\n|\n)*/m;
-const VERSION = /^ {2}resourceVersion: .*$/m;
+/** Other fields, such as the data of a ConfigMap, may have a key of this name too. */
+const VERSION = /^(metadata:\n(?: .*\n|\n)*? {2})(resourceVersion: .*)$/m;
 
 /** A text with the resourceVersion of another, so that the server lets it replace that. */
 export function withVersionOf(text: string, other: string): string {
-  return text.replace(VERSION, (own) => VERSION.exec(other)?.[0] ?? own);
+  return text.replace(VERSION, (_, before, own) => before + (VERSION.exec(other)?.[2] ?? own));
 }
 
 /** Whether two texts of an object differ in nothing but what the cluster reports. */
@@ -19,7 +20,7 @@ const hasVersion = (text: string) => /resourceVersion["']? *: *["']?(?!null\b)\w
  * Null if it has none, and its metadata are not written as a block.
  */
 export function versioned(text: string, base: string): string | null {
-  const version = VERSION.exec(base)?.[0].trim();
+  const version = VERSION.exec(base)?.[2];
   if (version === undefined) return text;
   const [block, indent] = METADATA.exec(text) ?? [];
   if (block === undefined) return hasVersion(text) ? text : null;

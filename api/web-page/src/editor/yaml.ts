@@ -5,11 +5,15 @@ export class Verbatim {
   constructor(readonly text: string) {}
 }
 
-/** Parses JSON without changing its numbers. */
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
+
+/** Parses JSON without changing its numbers. Not all browsers tell a reviver their digits, so each is replaced by an index. */
 export function parseExactly(json: string): Record<string, unknown> {
-  return JSON.parse(json, (_key, value, context?: { source?: string }) =>
-    typeof value === "number" && context?.source && context.source !== String(value) ? new Verbatim(context.source) : value,
+  const numbers: Verbatim[] = [];
+  const indexed = json.replace(STRING_OR_NUMBER, (token) =>
+    token.startsWith('"') ? token : String(numbers.push(new Verbatim(token)) - 1),
   );
+  return JSON.parse(indexed, (_key, value) => (typeof value === "number" ? numbers[value] : value));
 }
 
 const WORD = String.raw`[\w./@+=()%-]+(?::[\w./@+=()%-]+)*`;
@@ -35,28 +39,62 @@ function block(text: string, indent: string): string {
   return ` ${whole ? "|" : "|-"}\n${lines.join("\n")}`;
 }
 
-/** What follows a colon or a hyphen. */
-function after(value: unknown, indent: string): string {
-  if (typeof value === "string") return LINES.test(value) ? block(value, indent) : ` ${word(value)}`;
-  if (value instanceof Verbatim) return ` ${value.text}`;
-  if (value === null || typeof value !== "object") return ` ${JSON.stringify(value)}`;
-  const parts = Array.isArray(value)
-    ? value.map((item) => `-${after(item, `${indent}  `).replace(/^\n */, " ")}`)
-    : Object.entries(value)
-        .filter(([, item]) => item !== undefined)
-        .map(([key, item]) => `${word(key)}:${after(item, `${indent}  `)}`);
-  if (parts.length === 0) return Array.isArray(value) ? " []" : " {}";
-  return parts.map((part) => `\n${indent}${part}`).join("");
+/** YAML finds the colon of a key only within 1024 characters, unless a question mark announces the key. */
+const LONGEST_SIMPLE_KEY = 1000;
+
+function keyText(key: string, indent: string): string {
+  const text = word(key);
+  return text.length > LONGEST_SIMPLE_KEY ? `? ${text}\n${indent}:` : `${text}:`;
 }
+
+const isCollection = (value: unknown): value is object =>
+  typeof value === "object" && value !== null && !(value instanceof Verbatim);
+
+const fieldsOf = (map: object) => Object.entries(map).filter(([, item]) => item !== undefined);
+
+/** A value in one line. */
+function inLine(value: unknown): string {
+  if (typeof value === "string") return word(value);
+  if (value instanceof Verbatim) return value.text;
+  if (!isCollection(value)) return JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map(inLine).join(", ")}]`;
+  const fields = fieldsOf(value).map(([key, item]) => `${keyText(key, "").replace("\n", " ")} ${inLine(item)}`);
+  return `{${fields.join(", ")}}`;
+}
+
+/** What follows a colon or a hyphen. @param levels how many levels may still have lines of their own */
+function after(value: unknown, indent: string, levels: number): string {
+  if (typeof value === "string" && LINES.test(value)) return block(value, indent);
+  if (!isCollection(value) || levels === 0) return ` ${inLine(value)}`;
+  const below = (item: unknown) => after(item, `${indent}  `, levels - 1);
+  const parts = Array.isArray(value)
+    ? value.map((item) => `-${below(item).replace(/^\n */, " ")}`)
+    : fieldsOf(value).map(([key, item]) => keyText(key, indent) + below(item));
+  return parts.length === 0 ? ` ${inLine(value)}` : parts.map((part) => `\n${indent}${part}`).join("");
+}
+
+/** The number of values in a tree. */
+function sizeOf(value: unknown): number {
+  return isCollection(value) ? Object.values(value).reduce((size: number, item) => size + sizeOf(item), 1) : 1;
+}
+
+/** Indentation multiplies the size of a long list deep in an object, so a larger object gets fewer levels of it. */
+const LEVELS_OF_ALL_VALUES = 800_000;
+const FEWEST_LEVELS = 3;
+const MOST_LEVELS = 64;
 
 /** An object as YAML. */
 export function toYaml(object: unknown): string {
-  return `${after(object, "").trimStart()}\n`;
+  const levels = Math.min(MOST_LEVELS, Math.max(FEWEST_LEVELS, Math.floor(LEVELS_OF_ALL_VALUES / sizeOf(object))));
+  return `${after(object, "", levels).trimStart()}\n`;
 }
+
+/** A text that is the same for all trees with the same values. */
+export const fingerprint = (value: unknown) => inLine(sorted(value));
 
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
-  if (value === null || typeof value !== "object" || value instanceof Verbatim) return value;
+  if (!isCollection(value)) return value;
   const entries = Object.entries(value).sort(([a], [b]) => order(a, b));
   return Object.fromEntries(entries.map(([key, item]) => [key, sorted(item)]));
 }

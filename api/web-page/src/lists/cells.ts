@@ -26,6 +26,10 @@ function older(age: string, millis: number): string {
 }
 
 const STATUS = /^(Status|Phase|State|Health|Condition)$/i;
+const READINESS = new Map<string, Tone>([
+  ["True", "good"],
+  ["False", "bad"],
+]);
 
 /**
  * The fields for the columns of a table. The server sends a row only when it changes, so its ages go on here.
@@ -49,7 +53,7 @@ export function fieldsOf(columns: Column[], resource: string, lostNodes: string[
     }
     if (name === "Restarts") {
       const text: Field["text"] = (row, now) =>
-        now === null ? printed(row) : printed(row).replace(/\w+(?= ago)/, (age) => older(age, elapsed(row, now)));
+        now === null ? printed(row) : printed(row).replace(/\b\w+(?= ago)/, (age) => older(age, elapsed(row, now)));
       return { ...field, text, value: (row) => Number.parseInt(printed(row), 10) || 0 };
     }
     if (STATUS.test(name) || (resource === "events" && name === "Type")) {
@@ -58,10 +62,18 @@ export function fieldsOf(columns: Column[], resource: string, lostNodes: string[
       return { ...field, tone: (row) => (printed(row) === "Running" && isUnready(row) ? "busy" : toneOf(printed(row))) };
     }
     if (name === "Ready" && resource !== "pods") {
-      return { ...field, tone: (row) => (({ True: "good", False: "bad" }) as const)[printed(row)] ?? toneOf(printed(row)) };
+      return { ...field, tone: (row) => READINESS.get(printed(row)) ?? toneOf(printed(row)) };
     }
     return type === "integer" || type === "number" ? { ...field, value: (row) => Number(printed(row)) || 0 } : field;
   });
+}
+
+/** A field whose status also says what the server does not print. @param remarkOf empty unless the row's object fails */
+export function withFailures(field: Field, remarkOf: (row: Row) => string): Field {
+  const { text, tone } = field;
+  if (tone === undefined) return field;
+  const remark = (row: Row) => (tone(row) === "bad" || tone(row) === "done" ? "" : remarkOf(row));
+  return { ...field, text: (row, now) => text(row, now) + remark(row), tone: (row) => (remark(row) ? "bad" : tone(row)) };
 }
 
 /** The rows that contain each word of a search, in their namespace, name or cells. */

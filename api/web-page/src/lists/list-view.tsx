@@ -6,13 +6,15 @@ import { condition, title } from "../api/objects";
 import { useList } from "../api/use-list";
 import { memory, type Usage, useUsage } from "../charts/usage";
 import Create from "../editor/create";
+import { A_POD_FAILS, isWorkload, useFailing } from "../overview/failing";
+import { keyOf } from "../overview/troubles";
 import { useCluster } from "../shell/context";
-import { plural } from "../shell/groups";
+import { isCustom, plural } from "../shell/groups";
 import { go, objectHref, useRoute } from "../shell/route";
 import { View } from "../shell/view";
 import { Empty, Problem } from "../ui";
 import { LateInput } from "../ui/late-input";
-import { type Field, fieldsOf, search, sort } from "./cells";
+import { type Field, fieldsOf, search, sort, withFailures } from "./cells";
 import { isNarrow, Rows } from "./rows";
 
 const NAMESPACE: Field = { name: "Namespace", text: ({ metadata }) => metadata.namespace ?? "" };
@@ -46,8 +48,14 @@ export function ListView({ kind }: { kind: Kind }) {
   const { usage } = useUsage(now, namespace, moment === null && (key === "pods" || key === "nodes"));
   const nodes = useList(key === "pods" ? kindByKey(kinds, "nodes") : undefined);
   const lostNodes = nodes.objects.filter((node) => condition(node, "Ready")?.status !== "True").map(title);
+  // The rows come first, since whole pods take longer to read.
+  const failing = useFailing(list.loaded && (key === "pods" || (isWorkload(kind.kind) && !isCustom(kind))), namespace);
   const fields = useMemo(() => {
-    const shown: Field[] = fieldsOf(list.columns, key, lostNodes).filter(({ isWide }) => wide || !isWide);
+    const remark = key === "pods" ? ", restarted" : A_POD_FAILS;
+    const remarkOf = ({ metadata }: Row) => (failing.has(keyOf({ ...metadata, kind: kind.kind })) ? remark : "");
+    const shown = fieldsOf(list.columns, key, lostNodes)
+      .filter(({ isWide }) => wide || !isWide)
+      .map((field) => withFailures(field, remarkOf));
     if (shown.length === 0) shown.push({ name: "Name", text: ({ metadata }) => metadata.name });
     const all = [
       ...shown.slice(0, 1),
@@ -59,7 +67,7 @@ export function ListView({ kind }: { kind: Kind }) {
     return isNarrow()
       ? all.toSorted((a, b) => Number(b === all[0]) - Number(a === all[0]) || Number(!!b.tone) - Number(!!a.tone))
       : all;
-  }, [list.columns, key, kind.namespaced, namespace, wide, usage, lostNodes.join()]);
+  }, [list.columns, key, kind.namespaced, namespace, wide, usage, lostNodes.join(), [...failing.keys()].join()]);
   const isDescending = sorting.startsWith("-");
   const by = sorting.slice(Number(isDescending));
   const rows = useMemo(

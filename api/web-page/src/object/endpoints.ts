@@ -12,12 +12,14 @@ export const SERVICE_NAME = "kubernetes.io/service-name";
 
 /** The endpoints of a Service's slices, sorted by name. A pod with several addresses is one endpoint. */
 export function endpoints(slices: KubeObject[]): Endpoint[] {
-  const all = new Map<string, Endpoint>();
-  for (const { addresses, conditions, targetRef } of slices.flatMap((slice) => slice.endpoints ?? [])) {
-    const id = targetRef?.name ?? addresses[0] ?? "";
-    const both = new Set([...(all.get(id)?.addresses ?? []), ...addresses]);
-    // As for Kubernetes' clients, an unknown state means ready.
-    all.set(id, { pod: targetRef?.name, addresses: [...both], ready: conditions?.ready ?? true });
-  }
-  return [...all].sort(([a], [b]) => order(a, b)).map(([, endpoint]) => endpoint);
+  const all = slices.flatMap((slice) => slice.endpoints ?? []);
+  const groups = Map.groupBy(all, ({ addresses, targetRef }) => targetRef?.name ?? addresses[0] ?? "");
+  return [...groups]
+    .sort(([a], [b]) => order(a, b))
+    .map(([, group]) => ({
+      pod: group.at(-1)?.targetRef?.name,
+      addresses: [...new Set(group.flatMap(({ addresses }) => addresses))],
+      // As for Kubernetes' clients, an unknown state means ready.
+      ready: group.at(-1)?.conditions?.ready ?? true,
+    }));
 }

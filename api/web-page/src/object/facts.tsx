@@ -2,7 +2,8 @@ import type { ComponentChildren } from "preact";
 import { kindKey, pathOf } from "../api/discovery";
 import { type Answer, TABLE } from "../api/follow";
 import { isStranded, toneOf } from "../api/health";
-import type { Container, ContainerStatus, KubeObject, ObjectProps } from "../api/objects";
+import { type Container, type ContainerStatus, conditions, type KubeObject, type ObjectProps } from "../api/objects";
+import { restartedContainer } from "../api/restarts";
 import { hiddenValues } from "../api/secrets";
 import { conditionTone, containerTrouble } from "../api/status";
 import { useGet } from "../api/use-get";
@@ -10,6 +11,8 @@ import { cellText } from "../lists/cells";
 import { useCluster } from "../shell/context";
 import { href, listPath } from "../shell/route";
 import { Age, Badge, Card } from "../ui";
+import { useClock } from "../ui/age";
+import { Some, useSome } from "../ui/some";
 import { podSpecOf } from "./uses";
 
 function Fact({ name, children }: { name: string; children: ComponentChildren }) {
@@ -24,6 +27,9 @@ function Fact({ name, children }: { name: string; children: ComponentChildren })
 /** The header shows these, or another card. */
 const ELSEWHERE = /^(Name|Age|Status|Containers|Images)$/;
 
+/** How many labels, keys, conditions and containers are shown at first. */
+const FIRST = 50;
+
 /** What `kubectl get -o wide` says about an object, and its metadata. */
 export function Facts({ kind, object }: ObjectProps) {
   const { api, can } = useCluster();
@@ -33,7 +39,8 @@ export function Facts({ kind, object }: ObjectProps) {
   const cells = (table?.columnDefinitions ?? [])
     .map((column, index) => [column.name, cellText(table?.rows?.[0]?.cells[index])] as const)
     .filter(([column, text]) => !ELSEWHERE.test(column) && text !== "<none>");
-  const taints = kind.kind === "Node" ? object.spec?.taints : undefined;
+  const taints = kindKey(kind) === "nodes" ? object.spec?.taints : undefined;
+  const [shownLabels, moreLabels] = useSome(Object.entries(labels), FIRST);
   return (
     <Card title="Details">
       <dl class="facts">
@@ -58,9 +65,9 @@ export function Facts({ kind, object }: ObjectProps) {
           {taints?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ""}:${effect}`).join(", ")}
         </Fact>
         <Fact name="Labels">
-          {Object.keys(labels).length > 0 && (
+          {shownLabels.length > 0 && (
             <div class="chips">
-              {Object.entries(labels).map(([key, value]) => (
+              {shownLabels.map(([key, value]) => (
                 <a
                   key={key}
                   class="label-chip"
@@ -70,6 +77,7 @@ export function Facts({ kind, object }: ObjectProps) {
                   {key}={value}
                 </a>
               ))}
+              {moreLabels}
             </div>
           )}
         </Fact>
@@ -85,14 +93,18 @@ export function Facts({ kind, object }: ObjectProps) {
 }
 
 function Texts({ texts }: { texts: Record<string, string> }) {
+  const [shown, more] = useSome(Object.entries(texts), FIRST);
   return (
-    <dl class="texts">
-      {Object.entries(texts).map(([key, text]) => (
-        <Fact key={key} name={key}>
-          {text || " "}
-        </Fact>
-      ))}
-    </dl>
+    <>
+      <dl class="texts">
+        {shown.map(([key, text]) => (
+          <Fact key={key} name={key}>
+            {text || " "}
+          </Fact>
+        ))}
+      </dl>
+      {more}
+    </>
   );
 }
 
@@ -109,16 +121,16 @@ export function Data({ object }: { object: KubeObject & { data?: Record<string, 
 }
 
 export function Conditions({ object }: { object: KubeObject }) {
-  const all = object.status?.conditions;
-  if (!Array.isArray(all) || all.length === 0) return null;
+  const all = conditions(object);
+  if (all.length === 0) return null;
   return (
     <Card title="Conditions">
-      <ul class="entries">
-        {all.map((one) => (
+      <Some items={all} first={FIRST}>
+        {(one) => (
           <li key={one.type}>
             <div class="entry-head">
               <span>{one.type}</span>
-              <Badge tone={conditionTone(one)}>{String(one.status)}</Badge>
+              <Badge tone={conditionTone(one)}>{one.status}</Badge>
               <span class="muted">{one.reason}</span>
               <span class="entry-end">
                 <Age time={one.lastTransitionTime} />
@@ -126,8 +138,8 @@ export function Conditions({ object }: { object: KubeObject }) {
             </div>
             {one.message && conditionTone(one) !== "good" && <p class="entry-text">{one.message}</p>}
           </li>
-        ))}
-      </ul>
+        )}
+      </Some>
     </Card>
   );
 }
@@ -142,21 +154,25 @@ function ContainerEntry({
   status,
   sort,
   isLost,
+  isRestarted,
 }: {
   container: Container;
   status: ContainerStatus | undefined;
   sort: string;
   isLost: boolean;
+  /** whether it may only be between two crashes */
+  isRestarted: boolean;
 }) {
   const { waiting, terminated, running } = status?.state ?? {};
   const state = running ? (status?.ready || sort ? "Running" : "NotReady") : (waiting?.reason ?? terminated?.reason);
+  const tone = isRestarted ? "bad" : toneOf(state ?? "");
   const trouble = status && containerTrouble(status);
   return (
     <li>
       <div class="entry-head">
         <strong>{container.name}</strong>
         {sort && <span class="muted">{sort}</span>}
-        {state && <Badge tone={isLost && running ? "unknown" : toneOf(state)}>{state}</Badge>}
+        {state && <Badge tone={isLost && running ? "unknown" : tone}>{isRestarted ? `${state}, restarted` : state}</Badge>}
         {isLost && running && <span class="muted">when its node last answered</span>}
         <span class="entry-end">
           <Age time={running?.startedAt ?? terminated?.finishedAt} />
@@ -178,26 +194,31 @@ function ContainerEntry({
 
 /** The containers of a pod, or those that a workload's pods get. */
 export function Containers({ object }: { object: KubeObject }) {
+  const now = useClock(5000);
   const spec = podSpecOf(object);
   if (spec === undefined) return null;
   const { initContainerStatuses, containerStatuses, ephemeralContainerStatuses } = object.status ?? {};
   const entries = (sort: string, containers: Container[] = [], statuses: ContainerStatus[] = []) =>
-    containers.map((one) => (
-      <ContainerEntry
-        key={one.name}
-        container={one}
-        sort={sort}
-        isLost={isStranded(object)}
-        status={statuses.find(({ name }) => name === one.name)}
-      />
-    ));
+    containers.map((container) => ({ sort, container, statuses }));
+  const all = [
+    ...entries("init", spec.initContainers, initContainerStatuses),
+    ...entries("", spec.containers, containerStatuses),
+    ...entries("ephemeral", spec.ephemeralContainers, ephemeralContainerStatuses),
+  ];
   return (
     <Card title="Containers">
-      <ul class="entries">
-        {entries("init", spec.initContainers, initContainerStatuses)}
-        {entries("", spec.containers, containerStatuses)}
-        {entries("ephemeral", spec.ephemeralContainers, ephemeralContainerStatuses)}
-      </ul>
+      <Some items={all} first={FIRST}>
+        {({ sort, container, statuses }) => (
+          <ContainerEntry
+            key={container.name}
+            container={container}
+            sort={sort}
+            isLost={isStranded(object)}
+            isRestarted={restartedContainer(object, now)?.name === container.name}
+            status={statuses.find(({ name }) => name === container.name)}
+          />
+        )}
+      </Some>
     </Card>
   );
 }

@@ -1,15 +1,14 @@
 import "./object.css";
 import Actions from "../actions/actions";
 import { apiVersionOf, type Kind, pathOf } from "../api/discovery";
-import { statusAt } from "../api/status";
 import { hasDraft } from "../editor/drafts";
+import { useStatus } from "../overview/failing";
 import { useCluster } from "../shell/context";
 import { plural } from "../shell/groups";
 import { href, listPath, objectHref } from "../shell/route";
 import { View } from "../shell/view";
 import { failedGuard, GuardLinks, verdictText, verdictTone } from "../time/guard";
 import { Badge, Empty, Problem } from "../ui";
-import { useClock } from "../ui/age";
 import { Boundary } from "../ui/lazy";
 import { tabsOf } from "./tabs";
 import { useObject } from "./use-object";
@@ -28,8 +27,7 @@ export function ObjectPage({ kind, namespace, name, tab }: Props) {
   const isGone = loaded && object === undefined && !forbidden && problem === "";
   const tabs = tabsOf(cluster, kind, namespace, !isGone, cluster.moment === null && hasDraft(pathOf(kind, namespace, name)));
   const shown = tabs.find(({ id }) => id === tab) ?? tabs[0];
-  const now = useClock(5000);
-  const status = object && statusAt(object, now);
+  const status = useStatus(object);
   const guard = object && failedGuard(object);
   const linkTo = (id: string) => objectHref(kind, namespace, name, id);
   const has = (id: string) => tabs.some((one) => one.id === id);

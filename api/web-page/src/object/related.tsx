@@ -10,7 +10,7 @@ import { ObjectLink, type Reference } from "../ui/object-link";
 import { Some } from "../ui/some";
 import { endpoints, SERVICE_NAME } from "./endpoints";
 import { byUrgency } from "./tree";
-import { podSpecOf, selects, uses } from "./uses";
+import { podSpecOf, selectorOf, uses } from "./uses";
 
 function References({ title, references }: { title: string; references: Reference[] }) {
   if (references.length === 0) return null;
@@ -46,7 +46,7 @@ export function UsedBy({ kind, object }: ObjectProps) {
   const { objects } = useList(kindByKey(kinds, hasPods ? "services" : (USERS[kindKey(kind)] ?? "")), { namespace });
   const labels = (object.spec?.template ?? object).metadata?.labels;
   const isUser = (other: KubeObject) =>
-    hasPods ? selects(other, labels) : uses(other).some((used) => used.kind === kind.kind && used.name === name);
+    hasPods ? selectorOf(other)(labels) : uses(other).some((used) => used.kind === kind.kind && used.name === name);
   const references = objects.filter(isUser).map(({ kind, metadata }) => ({ kind, namespace, name: metadata.name }));
   return <References title="Used by" references={references} />;
 }

@@ -1,9 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { type Kind, kindByKey, kindByName, kindKey, pathOf } from "../api/discovery";
-import { byName, type KubeObject, type ObjectProps, type Owner } from "../api/objects";
+import { byName, coreKind, type KubeObject, type ObjectProps, type Owner } from "../api/objects";
 import { statusAt } from "../api/status";
 import { useGet } from "../api/use-get";
 import { useList } from "../api/use-list";
+import { useStatus } from "../overview/failing";
 import { useCluster } from "../shell/context";
 import { isCustom } from "../shell/groups";
 import { Age, Badge, Card } from "../ui";
@@ -37,14 +38,14 @@ const ownerOf = (object: KubeObject | undefined) => {
 /** An object with its status, in one line. */
 function ObjectLine({ object, isSelf }: { object: KubeObject; isSelf?: boolean }) {
   const { apiVersion, kind, metadata } = object;
-  const status = statusAt(object, useClock(5000));
+  const status = useStatus(object);
   return (
     <div class="entry-head">
       <span class="muted">{kind}</span>
       {isSelf ? <strong class="object-link">{metadata.name}</strong> : <ObjectLink to={{ apiVersion, kind, ...metadata }} />}
       {status && <Badge tone={status.tone}>{status.text}</Badge>}
       <span class="entry-end wide-only">
-        {kind === "Pod" && <span>{object.spec?.nodeName}</span>}
+        {coreKind(object) === "Pod" && <span>{object.spec?.nodeName}</span>}
         <Age time={metadata.creationTimestamp} />
       </span>
     </div>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sample } from "../api/samples";
 import { endpoints } from "./endpoints";
-import { selects, uses } from "./uses";
+import { selectorOf, uses } from "./uses";
 
 test("a workload uses what its pods name, each once", () => {
   const spec = {
@@ -21,8 +21,8 @@ test("a workload uses what its pods name, each once", () => {
 });
 
 test("a Service without a selector selects nothing", () => {
-  expect(selects(sample("Service", "a", { spec: { selector: { app: "web" } } }), { app: "web", tier: "front" })).toBe(true);
-  expect(selects(sample("Service", "a"), { app: "web" })).toBe(false);
+  expect(selectorOf(sample("Service", "a", { spec: { selector: { app: "web" } } }))({ app: "web", tier: "front" })).toBe(true);
+  expect(selectorOf(sample("Service", "a"))({ app: "web" })).toBe(false);
 });
 
 test("a pod with two addresses is one endpoint, and an unknown state means ready", () => {

@@ -86,8 +86,8 @@ export function uses(object: KubeObject): Reference[] {
   return [...named.values()].flatMap(([kind, name]) => (name ? [{ kind, name, namespace }] : []));
 }
 
-/** Whether a Service sends its traffic to pods with these labels. */
-export function selects({ spec }: KubeObject, labels: Record<string, string> = {}): boolean {
+/** Tells whether a Service sends its traffic to pods with some labels. It reads the selector once for thousands of pods. */
+export function selectorOf({ spec }: KubeObject): (labels?: Record<string, string>) => boolean {
   const wanted = Object.entries(spec?.selector ?? {});
-  return wanted.length > 0 && wanted.every(([key, value]) => labels[key] === value);
+  return (labels = {}) => wanted.length > 0 && wanted.every(([key, value]) => labels[key] === value);
 }

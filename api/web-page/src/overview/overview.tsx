@@ -3,7 +3,6 @@ import { type Kind, kindByKey } from "../api/discovery";
 import type { Tone } from "../api/health";
 import type { KubeObject } from "../api/objects";
 import { recording } from "../api/recording";
-import { statusAt } from "../api/status";
 import { type List, useList } from "../api/use-list";
 import { EventList } from "../object/events";
 import { RunsCard } from "../run/links";
@@ -20,6 +19,7 @@ import { useClock } from "../ui/age";
 import { Icon } from "../ui/icon";
 import { Boundary } from "../ui/lazy";
 import { copyTroubles } from "./copies";
+import { type Failing, statusAmong, useFailing } from "./failing";
 import { GuardList, verdictsOf } from "./guard-list";
 import { ControlPlane, silentMembers, useMembers } from "./members";
 import { Nodes } from "./nodes";
@@ -43,10 +43,18 @@ const WORDS: [Tone, string][] = [
   ["done", "done"],
 ];
 
+interface TileProps {
+  name: string;
+  kind: string;
+  list: List;
+  failing: Failing;
+  sort?: string;
+}
+
 /** How many objects of a kind there are, and how they are doing. */
-function Tile({ name, kind, list, sort }: { name: string; kind: string; list: List; sort?: string }) {
+function Tile({ name, kind, list, failing, sort }: TileProps) {
   const now = useClock(5000);
-  const counts = Map.groupBy(list.objects, (one: KubeObject) => statusAt(one, now)?.tone);
+  const counts = Map.groupBy(list.objects, (one: KubeObject) => statusAmong(failing, one, now)?.tone);
   if (list.objects.length === 0) return null;
   const parts = WORDS.map(([tone, word]) => ({ tone, word, count: counts.get(tone)?.length ?? 0 })).filter(({ count }) => count);
   return (
@@ -83,6 +91,7 @@ export function Overview() {
   const namespaces = useKind("namespaces");
   const nodes = useKind("nodes");
   const pods = useKind("pods");
+  const failing = useFailing(true, namespace);
   const deployments = useKind("deployments.apps");
   const statefulSets = useKind("statefulsets.apps");
   const daemonSets = useKind("daemonsets.apps");
@@ -151,12 +160,12 @@ export function Overview() {
         </p>
       )}
       <div class="tiles">
-        <Tile name="Nodes" kind="nodes" list={nodes} sort="Status" />
-        <Tile name="Pods" kind="pods" list={pods} sort="Status" />
-        <Tile name="Deployments" kind="deployments.apps" list={deployments} sort="Ready" />
-        <Tile name="StatefulSets" kind="statefulsets.apps" list={statefulSets} sort="Ready" />
-        <Tile name="DaemonSets" kind="daemonsets.apps" list={daemonSets} />
-        <Tile name="Jobs" kind="jobs.batch" list={jobs} sort="Status" />
+        <Tile name="Nodes" kind="nodes" list={nodes} failing={failing} sort="Status" />
+        <Tile name="Pods" kind="pods" list={pods} failing={failing} sort="Status" />
+        <Tile name="Deployments" kind="deployments.apps" list={deployments} failing={failing} sort="Ready" />
+        <Tile name="StatefulSets" kind="statefulsets.apps" list={statefulSets} failing={failing} sort="Ready" />
+        <Tile name="DaemonSets" kind="daemonsets.apps" list={daemonSets} failing={failing} />
+        <Tile name="Jobs" kind="jobs.batch" list={jobs} failing={failing} sort="Status" />
       </div>
       <div class="columns">
         <div class="stack">

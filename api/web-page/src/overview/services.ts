@@ -1,7 +1,7 @@
 import { byName, condition, type KubeObject, selectorText, title } from "../api/objects";
 import { type Status, statusOf } from "../api/status";
 import { endpoints, SERVICE_NAME } from "../object/endpoints";
-import { selects } from "../object/uses";
+import { selectorOf } from "../object/uses";
 import { isRecent, referenceTo, type Trouble } from "./troubles";
 
 interface Seen {
@@ -24,12 +24,13 @@ const isStarting = (pod: KubeObject, now: number) =>
 /** Why a Service has no ready endpoint; undefined while what it selects is starting. */
 function cause(service: KubeObject, { pods, workloads }: Seen, now: number): Omit<Status, "text"> | undefined {
   const isNear = ({ metadata }: KubeObject) => metadata.namespace === service.metadata.namespace;
-  const selected = pods?.filter((pod) => isNear(pod) && isActive(pod) && selects(service, pod.metadata.labels)) ?? [];
+  const selects = selectorOf(service);
+  const selected = pods?.filter((pod) => isNear(pod) && isActive(pod) && selects(pod.metadata.labels)) ?? [];
   if (selected.some((pod) => isStarting(pod, now))) return undefined;
   if (selected.length > 0) {
     return { tone: "bad", why: `It selects ${selected.length} pod${selected.length === 1 ? "" : "s"}, but can send to none.` };
   }
-  const owners = workloads.filter((one) => isNear(one) && selects(service, one.spec?.template?.metadata?.labels));
+  const owners = workloads.filter((one) => isNear(one) && selects(one.spec?.template?.metadata?.labels));
   const wanted = owners.find(({ spec }) => spec?.replicas !== 0);
   if (wanted) {
     const why = `${wanted.kind} ${wanted.metadata.name} has no ready pod.`;

@@ -1,3 +1,5 @@
+import { useRef } from "preact/hooks";
+import { earliest } from "../api/objects";
 import { useCluster } from "../shell/context";
 import { Age, Badge } from "../ui";
 import { ObjectLink, useHref } from "../ui/object-link";
@@ -20,7 +22,10 @@ function Cause({ pods: [first, ...others], otherwise }: { pods: UnwellPod[]; oth
 }
 
 function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble: Trouble }) {
-  const { canRead } = useCluster();
+  const { canRead, moment } = useCluster();
+  // A pod tells only of its last crash, and its successor of none. While a problem stays listed, its age goes on.
+  const beginning = useRef(since);
+  beginning.current = moment === null ? earliest([beginning.current, since]) : since;
   const [worst] = pods;
   const cause = worst ? { kind: "Pod", namespace: subject.namespace, name: worst.pod.metadata.name } : subject;
   const whyLink = useHref(cause, "why");
@@ -37,7 +42,7 @@ function Entry({ trouble: { subject, text, tone, why, since, pods } }: { trouble
           {hasPods && text.includes("ready") && `, ${text}`}
         </span>
         <span class="entry-end">
-          <Age time={since} />
+          <Age time={beginning.current} />
           {whyLink && canRead("/troupe/why") && (
             <a class="button small" href={whyLink} aria-label={`Why? ${name}`}>
               Why?

@@ -1,5 +1,5 @@
-import { eventTime, type KubeObject, order, title } from "../api/objects";
-import { type Status, statusAt, statusOf } from "../api/status";
+import { earliest, eventTime, type KubeObject, order, title } from "../api/objects";
+import { failingSince, type Status, statusAt, statusOf } from "../api/status";
 import type { Reference } from "../ui/object-link";
 
 /** Something that is not well. The pods of a workload are one trouble. */
@@ -72,6 +72,7 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
   const isUnwell = (status: Status) => status.tone === "bad" || (status.tone === "busy" && isOld(status));
   const found = new Map<string, Trouble>();
   const known = new Map<string, Status>();
+  const beginnings = new Map(others.map((object) => [keyOf(referenceTo(object)), failingSince(object)]));
   const rated = pods.map((pod) => ({ pod, status: statusAt(pod, now) }));
   const starting = new Set(
     rated.filter(({ status }) => status?.tone === "busy" && !isOld(status)).map(({ pod }) => keyOf(workloadOf(pod))),
@@ -101,7 +102,6 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
     const trouble = found.get(keyOf(subject)) ?? {
       ...(owner ?? status),
       tone: status.tone,
-      since: status.since,
       subject,
       pods: [],
     };
@@ -115,6 +115,8 @@ export function troubles(pods: KubeObject[], others: KubeObject[], warnings: Kub
     const worst = trouble.pods[0]?.status;
     if (worst?.why) trouble.why = worst.why;
     if (worst?.tone === "bad") trouble.tone = "bad";
+    if (worst)
+      trouble.since = earliest([beginnings.get(keyOf(trouble.subject)), ...trouble.pods.map(({ status }) => status.since)]);
   }
   return [...found.values()].sort((a, b) => rank(a) - rank(b) || order(keyOf(a.subject), keyOf(b.subject)));
 }

@@ -36,7 +36,7 @@ export function Banners({ isPast, isFinding, missing }: { isPast: boolean; isFin
           <span>
             <strong>The past{moment && `: ${stamp(moment)}`}</strong>{" "}
             <span class="wide-only">
-              {moment && `${duration(latestTime() - moment.getTime())} ${recording ? "before the end" : "ago, read-only"}. `}
+              {moment && `${duration(latestTime() - moment.getTime())} ${recording ? "before the end" : "ago"}. `}
               {isReading && "Reading…"}
             </span>
           </span>

@@ -1,15 +1,22 @@
 import { useMemo, useState } from "preact/hooks";
+import { useSome } from "../ui/some";
 import { diffLines, folded } from "./line-diff";
 import "./diff.css";
+
+const FIRST_LINES = 2000;
 
 /** How two texts differ, line by line. */
 export default function Diff({ before, after }: { before: string; after: string }) {
   const [isWhole, setWhole] = useState(false);
   const lines = useMemo(() => diffLines(before, after), [before, after]);
+  const [shown, more] = useSome(
+    useMemo(() => (isWhole ? lines : folded(lines)), [lines, isWhole]),
+    FIRST_LINES,
+  );
   if (before === after) return <p class="time-quiet">No line differs.</p>;
   return (
     <div class="diff">
-      {(isWhole ? lines : folded(lines)).map((line, index) => {
+      {shown.map((line, index) => {
         if (typeof line === "number") {
           return (
             <button key={index} type="button" class="diff-fold" onClick={() => setWhole(true)}>
@@ -20,6 +27,7 @@ export default function Diff({ before, after }: { before: string; after: string 
         const Line = line.sign === "+" ? "ins" : line.sign === "-" ? "del" : "div";
         return <Line key={index}>{`${line.sign} ${line.text}`}</Line>;
       })}
+      {more}
     </div>
   );
 }

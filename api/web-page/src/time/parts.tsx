@@ -1,6 +1,8 @@
 import { shownMoment } from "../api/recording";
 import { href, objectHref, objectPath } from "../shell/route";
 import { Empty, Problem } from "../ui";
+import { LONGEST_TEXT } from "../ui/long-text";
+import { useSome } from "../ui/some";
 import { type FieldChange, nameOf, type Place } from "./journal";
 import { timeText } from "./scale";
 import type { Answer } from "./use-answer";
@@ -33,25 +35,30 @@ export function PlaceLink({ place, tab }: { place: Place; tab: string }) {
 }
 
 /** Lets the paths of fields wrap between their parts, and not in a word. */
-export const breakable = (text: string) => text.split(/(?=[.[][A-Za-z])/).flatMap((part, index) => [<wbr key={index} />, part]);
+export function breakable(text: string) {
+  if (text.length > LONGEST_TEXT) return text;
+  return text.split(/(?=[.[][A-Za-z])/).flatMap((part, index) => [<wbr key={index} />, part]);
+}
 
 export function valueText(value: unknown): string {
   if (typeof value === "string") return value === "" ? '""' : value;
   const line = JSON.stringify(value);
-  return line.length > 80 ? JSON.stringify(value, null, 2) : line;
+  return line.length > 80 && line.length < LONGEST_TEXT ? JSON.stringify(value, null, 2) : line;
 }
 
 /** Fields with their old and new values. */
 export function Fields({ fields }: { fields: FieldChange[] }) {
+  const [shown, more] = useSome(fields, 200);
   return fields.length === 0 ? null : (
     <div class="diff">
-      {fields.map(({ path, before, after }) => (
+      {shown.map(({ path, before, after }) => (
         <div key={path} class="diff-field">
           <div>{breakable(path)}</div>
           {before !== undefined && <del>{`- ${valueText(before)}`}</del>}
           {after !== undefined && <ins>{`+ ${valueText(after)}`}</ins>}
         </div>
       ))}
+      {more}
     </div>
   );
 }

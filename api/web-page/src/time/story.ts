@@ -4,15 +4,19 @@ const BOOKKEEPING = /^metadata\.(managedFields|generation|resourceVersion|annota
 export const ONLY_BOOKKEEPING = "no field changed";
 const MAX_FIELDS = 3;
 const LONGEST_VALUE = 40;
+const LONGEST_PATH = 200;
 /** One command writes its objects within this time of each other. */
 const BURST_GAP_MILLIS = 2000;
 
 function fieldsOf(value: unknown, path: string): string[] {
   if (BOOKKEEPING.test(path)) return [];
+  if (path.length > LONGEST_PATH) return [`${path.slice(0, LONGEST_PATH)}…`];
   if (value === null) return [`${path} removed`];
   if (Array.isArray(value)) {
     // A patch has whole lists, and does not say which element has changed.
-    const images = path.startsWith("spec.") ? value.flatMap((element) => element?.image ?? []) : [];
+    const images = path.startsWith("spec.")
+      ? value.map((element) => element?.image).filter((image) => typeof image === "string")
+      : [];
     return [images.length > 0 ? `${path} (${images.join(", ")})` : path];
   }
   if (typeof value !== "object") return [String(value).length > LONGEST_VALUE ? path : `${path} = ${value}`];

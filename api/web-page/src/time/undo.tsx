@@ -102,7 +102,7 @@ function UndoDialog({ first, outcome, onClose }: { first: UndoOptions; outcome?:
     void call(options, plan);
   };
   const setDeleteData = (isOn: boolean) => {
-    const next = { ...options, deleteData: isOn || undefined };
+    const next = { ...options, deleteData: isOn };
     setOptions(next);
     setAnswer(null);
     void call(next);

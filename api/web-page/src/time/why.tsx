@@ -167,8 +167,8 @@ function NextWhy({ step: { resource, namespace = "", name } }: { step: Step }) {
 }
 
 function Causes({ chain: { headline, steps, note }, differences }: { chain: Chain; differences: Difference[] }) {
-  // What has made a pod start anew has only brought the difference to light.
-  const isExplained = (row: Row) => differences.some(({ undo }) => undo || row.resource === "pods");
+  // What has made a pod start anew has only brought the difference to light. That stays true after the difference is undone.
+  const isExplained = (row: Row) => differences.some(({ revision }) => revision || row.resource === "pods");
   const rows = steps.filter((step) => "at" in step);
   return (
     <div class="time-panel">

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
+import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.testkit.Browser;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -156,5 +157,88 @@ class ITWebPageClaims extends PageInBrowser {
         browser.awaitText("There are no Pods");
         browser.reload();
         browser.awaitTrue(zoom + "?.selectedOptions[0].text === '5 min'");
+    }
+
+    private StoredObject createDeployment(String status) {
+        return server.cluster.create(WrittenHistory.yaml("""
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: default}, status: %s,
+                 spec: {replicas: 1, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+                  spec: {containers: [{name: main, image: busybox}]}}}}""".formatted(status)));
+    }
+
+    /** A pod of that Deployment that is ready again after a crash. */
+    private StoredObject createRestartedPod(int crashedSecondsAgo) {
+        ObjectNode pod = pod("web-abc-1");
+        pod.withObject("/metadata/labels").put("pod-template-hash", "abc");
+        pod.withObject("/metadata").putArray("ownerReferences").add(WrittenHistory.yaml("""
+                {apiVersion: apps/v1, kind: ReplicaSet, name: web-abc, uid: web, controller: true}"""));
+        crash(pod, crashedSecondsAgo, 3);
+        return server.cluster.create(pod);
+    }
+
+    private static void crash(ObjectNode pod, int secondsAgo, int restarts) {
+        ObjectNode container = pod.withObject("/status/containerStatuses/0").put("restartCount", restarts);
+        container.withObject("/state/running").put("startedAt", ago(secondsAgo));
+        container
+                .withObject("/lastState/terminated")
+                .put("exitCode", 1)
+                .put("startedAt", ago(secondsAgo + 300))
+                .put("finishedAt", ago(secondsAgo));
+    }
+
+    private void awaitBadge(String within, String text) {
+        browser.awaitTrue("document.querySelector('%s .badge.bad')?.innerText === '%s'".formatted(within, text));
+        assertThat(browser.evaluate("document.querySelectorAll('%s .badge.good').length".formatted(within))
+                        .asInt())
+                .isZero();
+    }
+
+    @Test
+    void allViewsAgreeThatAWorkloadFailsBetweenItsCrashes() {
+        createDeployment("{replicas: 1, updatedReplicas: 1, readyReplicas: 1}");
+        createRestartedPod(1);
+        open("#/");
+        browser.awaitText("1 problem");
+        browser.awaitText("Deployments 1 1 ");
+        assertThat(browser.text()).contains("Pods 1 1 failing", "Deployments 1 1 failing");
+        go("#/k/pods");
+        awaitBadge(".rows", "Running, restarted");
+        go("#/k/deployments.apps");
+        awaitBadge(".rows", "1/1, a pod fails");
+        checkView();
+        go("#/k/deployments.apps/default/web");
+        awaitBadge(".view-head", "1/1 ready, a pod fails");
+        awaitBadge(".tree", "1/1 ready, a pod fails");
+        browser.awaitText("The container main ended with exit code 1, after 3 restarts.");
+        go("#/k/pods/default/web-abc-1");
+        awaitBadge(".stack:first-child .entries", "Running, restarted");
+    }
+
+    private Instant beginningOfProblem() {
+        return Instant.parse(browser.evaluate("document.querySelector('.entry-end time').dateTime")
+                .asText());
+    }
+
+    @Test
+    void theAgeOfAProblemOutlastsItsCrashes() {
+        createDeployment("{replicas: 1, updatedReplicas: 1, readyReplicas: 1}");
+        StoredObject pod = createRestartedPod(100);
+        open("#/");
+        browser.awaitText("after 3 restarts");
+        Instant beginning = beginningOfProblem();
+        server.cluster.edit(pod.key(), tree -> crash(tree, 1, 4));
+        browser.awaitText("after 4 restarts");
+        assertThat(beginningOfProblem()).isEqualTo(beginning);
+    }
+
+    @Test
+    void aStuckDeploymentHasTheAgeOfItsProblem() {
+        String beginning = ago(700);
+        createDeployment("""
+                {conditions: [{type: Available, status: 'False', lastTransitionTime: '%s'},
+                  {type: Progressing, status: 'False', message: It has timed out., lastTransitionTime: '%s'}]}""".formatted(beginning, ago(100)));
+        open("#/");
+        browser.awaitText("stuck");
+        assertThat(beginningOfProblem()).isEqualTo(Instant.parse(beginning));
     }
 }

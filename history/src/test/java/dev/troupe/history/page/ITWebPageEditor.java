@@ -3,11 +3,14 @@ package dev.troupe.history.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.apiserver.WrittenHistory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The YAML tab and Create write what the user has typed, or nothing. */
 class ITWebPageEditor extends PageInBrowser {
@@ -152,5 +155,115 @@ class ITWebPageEditor extends PageInBrowser {
                         .at("/data/text")
                         .asText())
                 .isEqualTo("two\nlines\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Namespace", "ServiceAccount", "PriorityClass"})
+    void createFindsAnInvalidFieldOfAnObjectThatNeedsAnEarlierOne(String kind) throws Exception {
+        server.cluster.create(ServerFixture.namespace("kube-public"));
+        String first = kind.equals("PriorityClass") ? "scheduling.k8s.io/v1, value: 1" : "v1";
+        String pod = """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: pay, namespace: %s}
+                spec:
+                  %s: shop
+                  containers: [{name: main, image: busybox, ports: [{containerPort: 99999}]}]
+                """.formatted(
+                        kind.equals("Namespace") ? "shop" : "default",
+                        switch (kind) {
+                            case "ServiceAccount" -> "serviceAccountName";
+                            case "PriorityClass" -> "priorityClassName";
+                            default -> "hostname";
+                        });
+        open("#/k/configmaps?ns=default");
+        long revision = server.cluster.head();
+        browser.click("Create");
+        sheet.typeAnew("{kind: %s, metadata: {name: shop}, apiVersion: %s}\n---\n%s".formatted(kind, first, pod));
+        browser.click("Create");
+        browser.awaitText("must be between 1 and 65535");
+        assertThat(browser.text()).doesNotContain("Created");
+        assertThat(server.cluster.head()).isEqualTo(revision);
+
+        sheet.replaceLine(pod.strip().lines().toList().getLast().strip(), "containers: [{name: main, image: busybox}]");
+        browser.click("Create");
+        browser.awaitTrue("document.querySelector('h1').innerText === 'pay'");
+    }
+
+    @Test
+    void theRestOfAListOfOneLineBeginsInTheFirstColumn() {
+        String map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, namespace: default}}";
+        server.cluster.create(WrittenHistory.yaml(map.formatted("second")));
+        open("#/k/configmaps?ns=default");
+        browser.click("Create");
+        sheet.typeAnew("{kind: List, items: [%s, %s]}".formatted(map.formatted("first"), map.formatted("second")));
+        browser.click("Create");
+        browser.awaitText("already exists");
+        assertThat(sheet.text()).isEqualTo(map.formatted("second") + '\n');
+    }
+
+    @Test
+    void anEmptiedEditorSaysThatItIsEmpty() throws Exception {
+        openDeployment();
+        sheet.typeAnew("# nothing");
+        browser.click("Review and save");
+        browser.awaitText("The text is empty.");
+        sheet.typeAnew("spec: {replicas: 2}");
+        browser.click("Review and save");
+        browser.awaitText("The text has no metadata");
+    }
+
+    @Test
+    void hiddenValuesDoNotHideThatAChangeIsUnsaved() {
+        server.cluster.create(WrittenHistory.yaml(
+                "{apiVersion: v1, kind: Secret, metadata: {name: login, namespace: default}, data: {word: abcd}}"));
+        open("#/k/secrets/default/login/yaml");
+        browser.click("Show the values");
+        sheet.replaceLine("word: abcd", "word: efgh");
+        browser.click("Hide the values");
+        browser.awaitText("You have changes that are not saved yet.");
+        sheet.await("(hidden)");
+        assertThat(sheet.text()).doesNotContain("efgh");
+        checkView();
+    }
+
+    /** Lets the page's next save do this, with {@code send} for the real request. */
+    private void onNextSave(String steps) {
+        browser.evaluate("""
+                { const real = fetch;
+                  window.fetch = async (path, request) => {
+                    const send = () => real(path, request);
+                    if (request.method !== 'PUT' || path.includes('dryRun')) return send();
+                    window.fetch = real;
+                    %s
+                  } }""".formatted(steps));
+    }
+
+    /** A browser repeats a request by itself if its connection breaks before the answer. */
+    @ParameterizedTest
+    @ValueSource(strings = {"await send(); throw new TypeError('broken');", "await send(); return send();"})
+    void aSaveWhoseAnswerIsLostIsNoConflict(String steps) throws Exception {
+        openDeployment();
+        sheet.typeAnew(DEPLOYMENT.replace("/work", "/mine"));
+        onNextSave(steps);
+        sheet.save();
+        assertThat(browser.text()).doesNotContainIgnoringCase("not saved").doesNotContain("no clear result");
+        assertThat(server.json(WEB).at(CONTAINER + "/workingDir").asText()).isEqualTo("/mine");
+    }
+
+    @Test
+    void aSaveThatArrivesLateKeepsWhatWasTypedSince() throws Exception {
+        openDeployment();
+        sheet.typeAnew(DEPLOYMENT.replace("/work", "/mine"));
+        onNextSave("window.late = send; throw new TypeError('broken');");
+        browser.click("Review and save");
+        browser.click("Save");
+        browser.awaitText("These changes may have been saved.");
+        sheet.replaceLine("- image: busybox", "- image: later");
+        browser.evaluate("late()");
+        browser.awaitText("Saved, but not what you have typed since.");
+        sheet.save();
+        assertThat(server.json(WEB).at(CONTAINER + "/workingDir").asText()).isEqualTo("/mine");
+        assertThat(server.json(WEB).at(CONTAINER + "/image").asText()).isEqualTo("later");
     }
 }

@@ -82,6 +82,20 @@ class ITWebPageGuard extends PageInBrowser {
         browser.awaitText("troupe undo configmaps/settings -n default --since 5 --until 5");
     }
 
+    @Test
+    void whyInThePastOffersNoOtherUndoAfterThatOfTheDifference() {
+        rememberAnUndoneChange();
+        open("#/");
+        answer("why", """
+                {"answers":[{"headline":"It crashes","steps":[{"text":"bob created it","resource":"deployments.apps",\
+                "namespace":"default","name":"web","revision":4,"at":"2026-11-25T14:00:04Z","origin":"person"}]}],\
+                "differences":[{"text":"It started with another mode; it has been changed again since.",\
+                "resource":"configmaps","namespace":"default","name":"settings","revision":5}]}""");
+        go(POD + "/why?at=7");
+        browser.awaitText("bob created it");
+        assertThat(browser.text()).contains("The past", "changed again since").doesNotContain("Undo…", "read-only");
+    }
+
     private void rememberAnUndoneChange() {
         ObjectNode web = (ObjectNode) Json.read("""
                 {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web", "namespace": "default"},

@@ -3,7 +3,6 @@ package dev.troupe.history.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.troupe.apiserver.node.SpdyRuntime;
-import dev.troupe.testkit.Browser;
 import dev.troupe.testkit.Builders;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,14 +69,15 @@ class ITWebPageObjects extends PageInBrowser {
     @Test
     void theEditorKeepsTheTextUntilItIsSaved() throws Exception {
         server.cluster.create(pod("web"));
+        YamlSheet sheet = new YamlSheet(browser);
         open(POD + "/yaml");
-        awaitYaml("Note " + MARKUP);
-        replace("labels:", "label:");
+        sheet.await("Note " + MARKUP);
+        sheet.replaceLine("labels:", "label:");
         browser.click("Check");
         browser.awaitText("unknown field \"metadata.label\"");
         checkView();
-        replace("label:", "labels:");
-        replace("app: web", "app: typed");
+        sheet.replaceLine("label:", "labels:");
+        sheet.replaceLine("app: web", "app: typed");
         browser.click("Check");
         browser.awaitText("The server accepts this.");
 
@@ -85,7 +85,7 @@ class ITWebPageObjects extends PageInBrowser {
         browser.awaitTrue("!" + YAML);
         server.patch(PATH, "application/merge-patch+json", "{\"spec\":{\"activeDeadlineSeconds\":77}}");
         browser.click("YAML");
-        awaitYaml("app: typed");
+        sheet.await("app: typed");
         browser.click("Review and save");
         browser.awaitText("the object has changed since you began");
         browser.click("Merge into my text");
@@ -99,24 +99,6 @@ class ITWebPageObjects extends PageInBrowser {
         browser.awaitText("Saved.");
         assertThat(server.json(PATH).at("/metadata/labels/app").asText()).isEqualTo("typed");
         assertThat(server.json(PATH).at("/spec/activeDeadlineSeconds").asInt()).isEqualTo(77);
-    }
-
-    private void awaitYaml(String part) {
-        browser.awaitTrue(YAML + "?.textContent.includes(" + Browser.quoted(part) + ")");
-    }
-
-    /** Selects a text of the editor, and types over it. */
-    private void replace(String old, String typed) {
-        browser.awaitTrue(YAML + "?.isContentEditable");
-        browser.evaluate("""
-                { const sheet = %s, old = %s;
-                  sheet.focus();
-                  const line = [...sheet.children].find(one => one.textContent.trim() === old);
-                  getSelection().selectAllChildren(line);
-                  window.indent = line.textContent.indexOf(old);
-                  new Promise(done => requestAnimationFrame(() => setTimeout(done))) }""".formatted(YAML, Browser.quoted(old)));
-        browser.type(" ".repeat(browser.evaluate("window.indent").asInt()) + typed);
-        awaitYaml(typed);
     }
 
     @Test

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
+import dev.troupe.api.Kinds;
 import dev.troupe.apiserver.ServerFixture;
 import dev.troupe.testkit.Browser;
 import dev.troupe.testkit.Browser.KeyName;
 import java.io.IOException;
+import java.time.InstantSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +40,11 @@ abstract class PageInBrowser {
 
     @BeforeEach
     void startServer() throws Exception {
-        server = new ServerFixture();
+        server = new ServerFixture(InstantSource.system(), settings -> settings, kinds());
+    }
+
+    Kinds kinds() {
+        return Kinds.builtIn();
     }
 
     @AfterEach

@@ -27,4 +27,30 @@ record YamlSheet(Browser browser) {
                   sheet.dispatchEvent(new ClipboardEvent('paste', {clipboardData: pasted, cancelable: true})) }""".formatted(SHEET, Browser.quoted(text)));
         await(text.strip().lines().toList().getLast());
     }
+
+    /** Types over the first line that is this text after its indentation. */
+    void replaceLine(String old, String typed) {
+        String line = "[...%s?.children ?? []].find(one => one.textContent.trim() === %s)"
+                .formatted(SHEET, Browser.quoted(old));
+        browser.awaitTrue(SHEET + "?.isContentEditable && " + line);
+        int indent = browser.evaluate("""
+                { %s.focus();
+                  const line = %s;
+                  getSelection().selectAllChildren(line);
+                  new Promise(done => requestAnimationFrame(() => setTimeout(done, 0, line.textContent.search(/\\S/)))) }""".formatted(SHEET, line)).asInt();
+        browser.type(" ".repeat(indent) + typed);
+        await(typed);
+    }
+
+    void undo() {
+        browser.evaluate(
+                SHEET + ".dispatchEvent(new KeyboardEvent('keydown', {key: 'z', ctrlKey: true, cancelable: true}))");
+    }
+
+    /** Confirms the review too. */
+    void save() {
+        browser.click("Review and save");
+        browser.click("Save");
+        browser.awaitText("Saved.");
+    }
 }

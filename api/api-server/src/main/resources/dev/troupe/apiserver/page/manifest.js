@@ -1,5 +1,5 @@
-import{a,c,i,s}from"./tree.js";import{O as n,an as e}from"./page.js";function o(n){let r=i(n),t=(...a)=>{let c=r.getIn(a);return typeof c==`string`?c:``},[l,u]=[t(`apiVersion`),t(`kind`)];if((l===``||u===``||u===`List`)&&a(r),u!==`List`)return[{text:n,apiVersion:l,kind:u,namespace:t(`metadata`,`namespace`),name:t(`metadata`,`name`)}];let d=r.get(`items`);if(!c(d))throw new e(400,`A List needs the list items.`);return d.items.flatMap(a=>{let c=s(a)?a.range:null;if(!c)throw new e(400,`Each item of a List must be an object.`);return o(function(a,c,i){let s=a.slice(0,c).split(`
+import{a,c,i,l,u}from"./tree.js";import{A as e,dn as o}from"./page.js";function s(l){let e=i(l),t=(...a)=>{let c=e.getIn(a);return typeof c==`string`?c:``},[r,n]=[t(`apiVersion`),t(`kind`)];if((r===``||n===``||n===`List`)&&a(e,l),n!==`List`)return[{text:l,apiVersion:r,kind:n,namespace:t(`metadata`,`namespace`),name:t(`metadata`,`name`)}];let d=e.get(`items`);if(!u(d))throw new o(400,`A List needs the list items.`);return d.items.flatMap(a=>{let i=c(a)?a.range:null;if(!i)throw new o(400,`Each item of a List must be an object.`);return s(function(a,c,i){let l=a.slice(0,c).split(`
 `);return`
-`.repeat(s.length-1)+` `.repeat(s.at(-1)?.length??0)+a.slice(c,i)}(n,c[0],c[1]))})}var r=a=>n(a).flatMap(o),t=a=>a.map(({text:a})=>a.replace(/^\n*/,``).replace(/\n?$/,`
-`)).join(`---
-`);export{t as joined,r as manifests};
+`.repeat(l.length-1)+` `.repeat(l.at(-1)?.length??0)+a.slice(c,i)}(l,i[0],i[1]))})}var t=a=>e(a).flatMap(s);function r(a,c,u){let{text:e}=a,o=i(e).getIn(c,!0);if(!l(o)||!o.range)return a;let[s,t]=o.range,r=e.slice(s,t).trimEnd().length;return r===0?a:{...a,text:e.slice(0,s)+u+e.slice(s+r)}}function n({text:a}){let c=/^( *)[^#\s]/m.exec(a)?.[1]?.length??0;return a.replace(RegExp(`^ {0,${c}}`,`gm`),``).replace(/^\n*/,``).replace(/\n?$/,`
+`)}var d=a=>a.map(n).join(`---
+`);export{d as joined,t as manifests,r as withValue};
