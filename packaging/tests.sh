@@ -30,6 +30,7 @@ iptables-legacy iptables iptables-legacy
 pgbouncer pgbouncer pgbouncer
 pg_ctlcluster postgresql postgresql-server
 tcpdump tcpdump tcpdump
+dnsmasq dnsmasq-base dnsmasq
 pebble pebble pebble
 skopeo skopeo skopeo
 bird bird2 bird

@@ -7,6 +7,7 @@ import dev.troupe.service.adapter.PortHolders.Protocol;
 import dev.troupe.service.adapter.TakenPorts;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * How a node serves the cluster's DNS.
@@ -15,8 +16,10 @@ import java.nio.file.Path;
  * @param address at which every node serves
  * @param resolvConf lists the servers for all other names
  * @param loopback whether the node reaches servers at the machine's loopback addresses
+ * @param hostNetwork the namespace in which a {@link HostResolverRelay} reaches them; empty if the node has none
  */
-public record DnsSettings(String domain, String address, Path resolvConf, boolean loopback) {
+public record DnsSettings(
+        String domain, String address, Path resolvConf, boolean loopback, Optional<Path> hostNetwork) {
     private static final int PORT = 53;
 
     public ServerBlocks.Site site() {

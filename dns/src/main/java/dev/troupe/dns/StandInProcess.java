@@ -64,6 +64,7 @@ public final class StandInProcess {
                 settings.address(),
                 settings.resolvConf().toString(),
                 Boolean.toString(settings.loopback())));
+        settings.hostNetwork().ifPresent(namespace -> command.add(namespace.toString()));
         ProcessBuilder builder =
                 Programs.local(command).redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         builder.environment().put("TROUPE_BUILD", "no");

@@ -98,7 +98,8 @@ record NodeAgentDependencies(
                 settings.addresses(),
                 settings.clusterDns(),
                 settings.clusterDomain(),
-                DnsPlan.ofNode(ResolvConf.readForOthers(settings.resolvConf()), settings.clusterDns()),
+                DnsPlan.ofNode(
+                        ResolvConf.readForOthers(settings.resolvConf()), settings.defaultDns(), settings.clusterDns()),
                 readIfThere(settings.hostsFile()),
                 settings.cgroupRoot(),
                 facts.memoryBytes(),

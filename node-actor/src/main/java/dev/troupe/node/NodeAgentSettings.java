@@ -55,6 +55,7 @@ public record NodeAgentSettings(
         Path cgroupMount,
         Optional<Boolean> singleProcessOomKill,
         List<String> clusterDns,
+        List<String> defaultDns,
         String clusterDomain,
         Path resolvConf,
         Path hostsFile,
@@ -99,6 +100,7 @@ public record NodeAgentSettings(
                         ? Optional.empty()
                         : Optional.of(node.getBoolean("single-process-oom-kill")),
                 node.getStringList("cluster-dns"),
+                node.getStringList("default-dns"),
                 node.getString("cluster-domain"),
                 Path.of(node.getString("resolv-conf")),
                 Path.of(node.getString("hosts-file")),

@@ -49,6 +49,7 @@ class NodeAgentSettingsTest {
                         Path.of("/sys/fs/cgroup"),
                         Optional.empty(),
                         List.of(),
+                        List.of(),
                         "cluster.local",
                         Path.of("/etc/resolv.conf"),
                         Path.of("/etc/hosts"),

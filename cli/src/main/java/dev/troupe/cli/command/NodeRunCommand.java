@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dev.troupe.api.IpNetwork;
 import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.cli.local.LocalDatabase;
+import dev.troupe.dns.HostResolverRelay;
 import dev.troupe.host.network.ProxyRules;
 import dev.troupe.node.adapter.NodeCgroup;
 import dev.troupe.nodeprocess.NodeServer;
@@ -57,6 +58,9 @@ public final class NodeRunCommand implements Callable<Integer>, CommandRunner.Wr
             TracingSettings.apply(config);
             NodeCgroup.joinUnlessManaged(
                     Path.of(config.getString("troupe.node.cgroup-mount")), config.getString("troupe.node.cgroup-root"));
+            // This comes first, because the node may know its database by a name.
+            Path resolvConf = Path.of(config.getString("troupe.node.resolv-conf"));
+            HostResolverRelay.hostNetwork(config).ifPresent(host -> HostResolverRelay.start(host, resolvConf));
             NodeServer.run(config, LocalDatabase::renewCertificate);
         } catch (Throwable failure) {
             // Threads of parts that did start would keep the JVM alive without a node.

@@ -4,6 +4,7 @@ import dev.troupe.apicommands.CommandRunner;
 import dev.troupe.dns.ClusterDns;
 import dev.troupe.dns.DnsServer;
 import dev.troupe.dns.DnsSettings;
+import dev.troupe.dns.HostResolverRelay;
 import dev.troupe.dns.StandInProcess;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.host.process.ProcessExit;
@@ -46,10 +47,14 @@ public final class StandInCommand implements Callable<Integer>, CommandRunner.Wr
     @Parameters(index = "5", paramLabel = "LOOPBACK", description = "Whether these may have loopback addresses.")
     private boolean loopback;
 
+    @Parameters(index = "6", arity = "0..1", paramLabel = "NAMESPACE", description = "The host's network, for these.")
+    private Optional<Path> hostNetwork = Optional.empty();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         StandInProcess files = new StandInProcess(run);
-        DnsSettings settings = new DnsSettings(domain, address, resolvConf, loopback);
+        DnsSettings settings = new DnsSettings(domain, address, resolvConf, loopback, hostNetwork);
+        hostNetwork.ifPresent(namespace -> HostResolverRelay.start(namespace, resolvConf));
         Optional<ProcessHandle> before = ProcessHandle.of(node);
         ClusterDns dns = new ClusterDns(settings.site());
         dns.load(files.names());

@@ -57,6 +57,23 @@ final class LocalNetworkBridge {
         return Path.of("/run/netns", namespace(node));
     }
 
+    private String hostNamespace() {
+        return bridge() + "-host";
+    }
+
+    /** The file through which nodes reach the host's resolver, after {@link #nameHostNamespace}. */
+    Path hostNamespaceFile() {
+        return Path.of("/run/netns", hostNamespace());
+    }
+
+    /** Gives this process's network namespace a name. That of process 1 may be another. */
+    void nameHostNamespace() {
+        if (!Files.exists(hostNamespaceFile())) {
+            String pid = Long.toString(ProcessHandle.current().pid());
+            Command.run(List.of("ip", "netns", "attach", hostNamespace(), pid));
+        }
+    }
+
     /** The bridge's end of the connection to a node. */
     String leg(NodeState node) {
         return bridge() + "-" + node.number();
@@ -160,12 +177,13 @@ final class LocalNetworkBridge {
         return !addresses.isEmpty() && !addresses.contains(hostAddress(cluster.subnet()));
     }
 
-    /** Removes everything that {@link #create} has created. */
+    /** Removes everything that {@link #create} and {@link #nameHostNamespace} have created. */
     void remove() {
         for (NodeState node : cluster.hosts()) {
             Command.attempt(atBridge("link", "del", leg(node)));
             Command.attempt(List.of("ip", "netns", "del", namespace(node)));
         }
+        Command.attempt(List.of("ip", "netns", "del", hostNamespace()));
         Command.attempt(List.of("ip", "link", "del", bridge()));
         Command.attempt(List.of("ip", "netns", "del", bridge()));
     }

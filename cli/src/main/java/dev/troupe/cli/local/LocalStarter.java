@@ -128,6 +128,9 @@ final class LocalStarter {
     }
 
     private Consumer<NodeState> configure(Pki pki) {
+        if (!cluster.isolated()) {
+            networkBridge.nameHostNamespace();
+        }
         DatabaseAddress database = cluster.databaseHost()
                 .map(host -> new LocalDatabase(directory, cluster, host, networkBridge).start(pki.authority()))
                 .orElse(null);

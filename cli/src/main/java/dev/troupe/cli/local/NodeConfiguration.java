@@ -9,6 +9,7 @@ import dev.troupe.apicommands.access.ClusterDirectory;
 import dev.troupe.apicommands.access.LocalNodeStatus;
 import dev.troupe.cli.local.ClusterState.NodeState;
 import dev.troupe.cluster.bootstrap.NetworkPart;
+import dev.troupe.dns.HostResolverRelay;
 import dev.troupe.host.file.DurableFiles;
 import dev.troupe.persistence.database.DatabaseAddress;
 import dev.troupe.persistence.replication.ReplicationSettings;
@@ -94,7 +95,7 @@ final class NodeConfiguration {
             settings.put(NetworkPart.SETTING, cluster.network().disabled());
         }
         settings.put("troupe.network.vtep", cluster.network().vtep());
-        settings.put("troupe.services.loopback-dns", false);
+        settings.putAll(resolverSettings());
         settings.put("troupe.node.name", node.name());
         settings.put("troupe.node.addresses", reportedAddresses());
         settings.put("troupe.node.roles", node.worker() ? List.of() : List.of("control-plane"));
@@ -123,6 +124,15 @@ final class NodeConfiguration {
             settings.putAll(node.original().settings());
         }
         return settings;
+    }
+
+    /** An isolated cluster must not reach the host's resolver, which would send its queries outside. */
+    private Map<String, Object> resolverSettings() {
+        if (cluster.isolated()) {
+            return Map.of("troupe.services.loopback-dns", false);
+        }
+        Path host = new LocalNetworkBridge(cluster).hostNamespaceFile();
+        return Map.of(HostResolverRelay.SETTING, host.toString());
     }
 
     /** With IPv6 alone, the IPv4 address is only for pulling images. */

@@ -45,7 +45,12 @@ public final class NetworkNamespace {
     public static <T> T create(Path namespace, Callable<T> work) throws IOException {
         FutureTask<T> creation = new FutureTask<>(() -> {
             enter(namespace.toString());
-            return work.call();
+            try {
+                return work.call();
+            } finally {
+                // Waking a virtual thread may start a carrier thread, which would stay in this thread's namespace.
+                enter("/proc/self/ns/net");
+            }
         });
         Thread.ofPlatform().daemon().name("namespace-creation").start(creation);
         try {

@@ -19,9 +19,17 @@ public final class Relay implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 * 1024;
 
     private final ServerSocketChannel server;
+    private final String target;
+    private final Connector connector;
     private final ThreadFactory threads;
     private final Runnable hold;
     private final Set<SocketChannel> clients = ConcurrentHashMap.newKeySet();
+
+    /** Opens a connection to the target. */
+    @FunctionalInterface
+    public interface Connector {
+        SocketChannel connect() throws IOException;
+    }
 
     /** @param server is bound */
     public Relay(ServerSocketChannel server, SocketAddress target) {
@@ -33,19 +41,34 @@ public final class Relay implements AutoCloseable {
      * @param hold blocks for as long as nothing may pass: no connection, no data, and no end of a connection
      */
     public Relay(ServerSocketChannel server, SocketAddress target, ThreadFactory threads, Runnable hold) {
-        this.server = server;
-        this.threads = threads;
-        this.hold = hold;
-        threads.newThread(() -> accept(target)).start();
+        this(server, target.toString(), () -> SocketChannel.open(target), threads, hold);
     }
 
-    private void accept(SocketAddress target) {
+    /**
+     * @param server is bound
+     * @param target what the log calls it
+     */
+    public Relay(ServerSocketChannel server, String target, Connector connector) {
+        this(server, target, connector, Thread.ofVirtual().factory(), () -> {});
+    }
+
+    private Relay(
+            ServerSocketChannel server, String target, Connector connector, ThreadFactory threads, Runnable hold) {
+        this.server = server;
+        this.target = target;
+        this.connector = connector;
+        this.threads = threads;
+        this.hold = hold;
+        threads.newThread(this::accept).start();
+    }
+
+    private void accept() {
         try {
             while (true) {
                 SocketChannel client = server.accept();
                 clients.add(client);
                 hold.run();
-                threads.newThread(() -> pass(client, target)).start();
+                threads.newThread(() -> pass(client)).start();
             }
         } catch (IOException e) {
             if (server.isOpen()) {
@@ -54,9 +77,9 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    private void pass(SocketChannel client, SocketAddress target) {
+    private void pass(SocketChannel client) {
         try (client;
-                SocketChannel other = SocketChannel.open(target)) {
+                SocketChannel other = connector.connect()) {
             threads.newThread(() -> copy(client, other)).start();
             copy(other, client);
         } catch (IOException e) {

@@ -86,6 +86,18 @@ public record ResolvConf(List<String> servers, List<String> searches, List<Strin
                 .orElse(own);
     }
 
+    /** The loopback addresses that programs ask. Without a server in the file, the C library asks this machine. */
+    public List<String> loopbackServers() {
+        return (servers.isEmpty() ? Stream.of("127.0.0.1") : servers.stream())
+                .filter(ResolvConf::isLoopback)
+                .map(server -> switch (server) {
+                    case "0.0.0.0" -> "127.0.0.1";
+                    case "::" -> "::1";
+                    default -> server;
+                })
+                .toList();
+    }
+
     private ResolvConf withoutLoopback() {
         return new ResolvConf(
                 servers.stream().filter(server -> !isLoopback(server)).toList(), searches, options);

@@ -42,6 +42,13 @@ class ResolvConfTest {
     }
 
     @Test
+    void findsTheLoopbackAddressesThatProgramsAsk() {
+        String all = "nameserver 127.0.0.11\nnameserver 192.0.2.7\nnameserver 0.0.0.0\nnameserver ::1\n";
+        assertThat(ResolvConf.parse(all).loopbackServers()).containsExactly("127.0.0.11", "127.0.0.1", "::1");
+        assertThat(ResolvConf.parse("search example.org\n").loopbackServers()).containsExactly("127.0.0.1");
+    }
+
+    @Test
     void thereMayBeNobodyForOthers() throws IOException {
         Path stub = file("stub", STUB);
         assertThat(ResolvConf.readForOthers(stub, List.of(stub)))

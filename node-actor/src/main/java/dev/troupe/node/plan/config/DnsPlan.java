@@ -76,9 +76,11 @@ public final class DnsPlan {
      * The DNS configuration of pods that use their node's.
      *
      * @param host the settings in the node's resolv.conf that work outside the node too
-     * @param clusterDns used if {@code host} has no servers
+     * @param defaultDns replaces the servers of {@code host}, unless it is empty
+     * @param clusterDns used if there are no other servers
      */
-    public static DnsConfig ofNode(ResolvConf host, List<String> clusterDns) {
-        return new DnsConfig(host.servers().isEmpty() ? clusterDns : host.servers(), host.searches(), host.options());
+    public static DnsConfig ofNode(ResolvConf host, List<String> defaultDns, List<String> clusterDns) {
+        List<String> servers = defaultDns.isEmpty() ? host.servers() : defaultDns;
+        return new DnsConfig(servers.isEmpty() ? clusterDns : servers, host.searches(), host.options());
     }
 }

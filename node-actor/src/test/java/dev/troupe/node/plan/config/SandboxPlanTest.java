@@ -99,10 +99,14 @@ class SandboxPlanTest {
     @Test
     void whereNobodyElseCanBeAskedTheClustersDnsIs() {
         ResolvConf none = new ResolvConf(List.of(), List.of("example.org"), List.of("edns0"));
-        assertThat(DnsPlan.ofNode(none, List.of("10.96.0.10")))
+        assertThat(DnsPlan.ofNode(none, List.of(), List.of("10.96.0.10")))
                 .isEqualTo(new DnsConfig(List.of("10.96.0.10"), List.of("example.org"), List.of("edns0")));
         ResolvConf one = new ResolvConf(List.of("192.0.2.53"), List.of(), List.of());
-        assertThat(DnsPlan.ofNode(one, List.of("10.96.0.10")).servers()).containsExactly("192.0.2.53");
+        assertThat(DnsPlan.ofNode(one, List.of(), List.of("10.96.0.10")).servers())
+                .containsExactly("192.0.2.53");
+        assertThat(DnsPlan.ofNode(one, List.of("192.0.2.7"), List.of("10.96.0.10"))
+                        .servers())
+                .containsExactly("192.0.2.7");
     }
 
     @Test
