@@ -108,7 +108,14 @@ one_at_a_time() {
   exec 9>"$target/build.lock"
   flock 9
   "$@"
+  return_build
   exec 9>&-
+}
+
+# After a build with sudo, the checkout's owner must still be able to build.
+return_build() {
+  [[ -n ${SUDO_UID:-} && $(stat -c %u "$root") == "$SUDO_UID" ]] || return 0
+  find "$root" -name .troupe -prune -o -name target -type d -prune -exec chown -Rh --from=0 --reference="$root" {} +
 }
 
 # Maven leaves the jars of earlier versions, which would end up in the program.

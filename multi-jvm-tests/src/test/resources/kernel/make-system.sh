@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Creates what the virtual machine of RealKernel needs, from Debian 13's packages.
+# Creates what the virtual machine of RealKernel and StockMachine needs, from Debian 13's packages.
 #
 #   make-system.sh FOLDER MIRROR    writes disk, vmlinuz, initrd.img, root's SSH key and the image servers.tar
 set -euo pipefail
@@ -8,10 +8,11 @@ tree=$folder/tree
 
 system=linux-image-cloud-amd64,initramfs-tools,zstd,systemd-sysv,systemd-resolved,udev,dbus,apparmor,ufw,openssh-server,e2fsprogs
 dependencies=containerd,crun,runc,containernetworking-plugins,nftables,conntrack,iproute2,kmod,procps,catatonit,ca-certificates
+workstation=docker.io,docker-cli,sudo,curl,libpam-systemd,xfsprogs
 servers=nginx,postgresql-17,tini,busybox
 
 install_debian() {
-  debootstrap --variant=minbase --include="$system,$dependencies,btrfs-progs,wireguard-tools,$servers" trixie "$tree" "$mirror"
+  debootstrap --variant=minbase --include="$system,$dependencies,$workstation,btrfs-progs,wireguard-tools,$servers" trixie "$tree" "$mirror"
   rm -f "$tree"/var/cache/apt/archives/*.deb
   cp -L "$tree/vmlinuz" "$tree/initrd.img" "$folder/"
 }
@@ -31,6 +32,15 @@ configure() {
   find "$tree/etc/apparmor.d" -maxdepth 1 -type f -regextype egrep ! -regex '.*/(crun|runc|busybox|unix-chkpwd|unprivileged_userns)' -delete
   # The servers are installed only for the image.
   systemctl --root="$tree" mask nginx postgresql postgresql@ apt-daily.timer apt-daily-upgrade.timer
+}
+
+# Its password is its name. Both users linger, because a new session of systemd would cost each login many seconds.
+add_user() {
+  chroot "$tree" useradd --create-home --shell /bin/bash --groups sudo user
+  echo user:user | chroot "$tree" chpasswd
+  install -D -m 644 "$folder/key.pub" "$tree/home/user/.ssh/authorized_keys"
+  mkdir -p "$tree/var/lib/systemd/linger"
+  touch "$tree"/var/lib/systemd/linger/{root,user}
 }
 
 # An image in Docker's format with the servers and their libraries, because the test uses no registry.
@@ -59,6 +69,7 @@ make_image() {
 mkdir -p "$folder"
 install_debian
 configure
+add_user
 make_image
 mke2fs -q -t ext4 -d "$tree" "$folder/disk" 12G
 rm -r --one-file-system "$tree"

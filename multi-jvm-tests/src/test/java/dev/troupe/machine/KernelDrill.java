@@ -59,7 +59,7 @@ final class KernelDrill {
         // Hardened machines, and those of Red Hat, filter strictly on every new device.
         vm.run("echo 'net.ipv4.conf.*.rp_filter = 1' >/etc/sysctl.d/60-strict.conf");
         vm.run("ufw allow 22,80,6443/tcp; ufw allow from " + peer.address() + "; ufw --force enable");
-        // The machine reaches no mirror, and has only what the package depends on, btrfs-progs and wireguard-tools.
+        // The machine reaches no mirror, and already has what the package depends on.
         vm.run("apt-get install -y --no-install-recommends /srv/troupe.deb; troupe --version");
         vm.run(
                 "troupe init --ignore-preflight-errors=NumCPU --set troupe.node.shutdown-grace-period=6m; systemctl enable --now troupe");
@@ -276,6 +276,8 @@ final class KernelDrill {
         String reset = "systemctl disable --now troupe; troupe reset --force --delete-data";
         peer.run("sh", "-ec", reset + "; troupe init; systemctl enable --now troupe");
         Files.writeString(kubeconfig, peer.run("cat", "/etc/troupe/admin.conf"));
+        // Docker uses the same containerd, and its memory would bring the evictions nearer.
+        vm.run("systemctl disable --now docker.socket docker");
         vm.run(reset + """
                 ; containerd config default | sed -e 's/SystemdCgroup = false/SystemdCgroup = true/; s|/opt/cni/bin|/usr/lib/cni|' \\
                   -e 's|sandbox_image = .*|sandbox_image = "docker.io/library/servers:1"|' >/etc/containerd/config.toml

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Installs the package in a virtual machine with Debian 13 as docs/start/install.md says, and checks what machines in containers cannot
- * show: AppArmor, cgroup v2, udev, systemd-resolved, ufw, the kernel's WireGuard, an old processor and a disk that loses power.
+ * show: AppArmor, cgroup v2, udev, systemd-resolved, ufw, Docker's rules, the kernel's WireGuard, an old processor and a disk that loses power.
  * The second node is a {@link TestMachine}. Not one of the usual tests: CONTRIBUTING.md says how to run it.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -35,7 +35,7 @@ class RealKernel {
             for (String name : List.of("troupe.deb", "servers.tar")) {
                 Files.copy(files.resolve(name), peer.file("/srv/" + name));
             }
-            Process dns = startUpstreamDns(machines.lan());
+            Process dns = VirtualMachine.startNameServer(machines.lan(), 53, "vm.example.test", VirtualMachine.ADDRESS);
             try {
                 new KernelDrill(vm, peer, directory.resolve("kubeconfig")).run();
             } finally {
@@ -53,12 +53,5 @@ class RealKernel {
                 files.resolve("troupe.deb"));
         Files.copy(Guest.X86_64.system.resolve("servers.tar"), files.resolve("servers.tar"));
         return files;
-    }
-
-    /** It knows only the machine's name. */
-    private static Process startUpstreamDns(String lan) throws IOException {
-        String command = "ip netns exec " + lan + " dnsmasq --keep-in-foreground --conf-file= --pid-file= --no-resolv"
-                + " --no-hosts --local=/#/ --host-record=vm.example.test," + VirtualMachine.ADDRESS;
-        return new ProcessBuilder(command.split(" ")).start();
     }
 }

@@ -25,7 +25,8 @@ final class VirtualMachine implements AutoCloseable {
 
     /** The mitigations of processor flaws make an emulated processor several times slower. */
     private static final String KERNEL_OPTIONS = "root=/dev/vda ro quiet mitigations=off"
-            + " systemd.show_status=false systemd.default_timeout_start_sec=15min";
+            + " systemd.show_status=false systemd.default_timeout_start_sec=15min"
+            + " systemd.default_device_timeout_sec=15min";
 
     private final Guest guest;
     private final String lan;
@@ -45,6 +46,13 @@ final class VirtualMachine implements AutoCloseable {
         HostProgram.run("mke2fs", "-q", "-t", "ext4", "-d", files.toString(), file("srv"), "2G");
         HostProgram.run("ip", "-n", lan, "tuntap", "add", "vm", "mode", "tap");
         HostProgram.run("ip", "-n", lan, "link", "set", "vm", "master", "br0", "up");
+    }
+
+    /** Starts a name server at the address of the network's router, which knows one name. */
+    static Process startNameServer(String lan, int port, String name, String address) throws IOException {
+        String command = "ip netns exec " + lan + " dnsmasq --keep-in-foreground --conf-file= --pid-file= --no-resolv"
+                + " --no-hosts --local=/#/ --port=" + port + " --host-record=" + name + ',' + address;
+        return new ProcessBuilder(command.split(" ")).start();
     }
 
     /** Turns it on; returns when systemd has started everything. */
@@ -100,6 +108,16 @@ final class VirtualMachine implements AutoCloseable {
 
     /** Runs a script as root, which may fail. Each call opens a new connection to SSH. */
     Subprocess.Result attempt(String script) {
+        return ssh("root@" + ADDRESS, "set -e; " + script);
+    }
+
+    /** Runs a script at a terminal, which closes afterwards. The output has its errors too. */
+    Subprocess.Result attemptAtTerminal(String user, String script) {
+        Subprocess.Result result = ssh("-tt", user + '@' + ADDRESS, script);
+        return new Subprocess.Result(result.exitCode(), result.output().replace("\r", ""), result.errors());
+    }
+
+    private Subprocess.Result ssh(String... arguments) {
         List<String> ssh = new ArrayList<>(List.of("ssh", "-F", "none", "-i", guest.system + "/key"));
         for (String option : List.of(
                 "BatchMode=yes",
@@ -111,7 +129,7 @@ final class VirtualMachine implements AutoCloseable {
                 "LogLevel=error")) {
             ssh.addAll(List.of("-o", option));
         }
-        ssh.addAll(List.of("root@" + ADDRESS, "set -e; " + script));
+        ssh.addAll(List.of(arguments));
         return fromOutside("", ssh);
     }
 

@@ -11,6 +11,8 @@ import dev.troupe.pki.Pki;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,8 @@ import java.util.function.Consumer;
 /** Gives the nodes of a local cluster their network, certificates and settings, and starts them. */
 final class LocalStarter {
     private static final int MAX_VOTERS = 5;
+    private static final String UID = "unix:uid";
+    private static final int ROOT = 0;
 
     private final ClusterDirectory directory;
     private final ClusterState cluster;
@@ -149,11 +153,23 @@ final class LocalStarter {
         try {
             ClusterDirectory.close(directory.pki());
             Pki pki = Pki.open(directory.pki(), cluster.apiAddresses(), names, Instant.now());
-            Kubeconfig.write(directory.kubeconfig(), "troupe", LocalCluster.server(cluster), pki);
+            writeKubeconfig(pki);
             return pki;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the cluster's certificates", e);
         }
+    }
+
+    /** The file keeps its owner, or goes to the user who has called sudo, so that clients need no root. */
+    private void writeKubeconfig(Pki pki) throws IOException {
+        Path file = directory.kubeconfig();
+        int owner = Files.exists(file) ? (Integer) Files.getAttribute(file, UID) : ROOT;
+        Kubeconfig.write(file, "troupe", LocalCluster.server(cluster), pki);
+        String caller = System.getenv("SUDO_UID");
+        if (owner == ROOT && caller != null) {
+            owner = Integer.parseUnsignedInt(caller);
+        }
+        Files.setAttribute(file, UID, owner, LinkOption.NOFOLLOW_LINKS);
     }
 
     private void writeIdentity(NodeState node, CertificateAuthority authority) {

@@ -41,8 +41,8 @@ class ITWithoutRoot {
     void theExampleWorksOnTheLoopbackAndSurvivesARestart() throws IOException, InterruptedException {
         UnprivilegedShell user = UnprivilegedShell.create(UnprivilegedShell.NOBODY, UnprivilegedShell.AS_NOBODY);
         try {
-            user.follow(
-                    ReaderShell.page("README.md").replace("$ ./troupe up\n", "$ ./troupe up --runtime simulated\n"));
+            user.follow(ReaderShell.page("README.md")
+                    .replace("$ sudo ./troupe up\n", "$ ./troupe up --runtime simulated\n"));
             user.follow(AFTERWARDS);
             assertThat(user.home().resolve(".troupe")).doesNotExist();
         } finally {

@@ -1,5 +1,12 @@
 package dev.troupe.multijvm.examples;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.troupe.host.process.Subprocess;
+import dev.troupe.multijvm.Runbook;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,10 +21,11 @@ import java.util.stream.Collectors;
  * @param line what follows {@code $}, with its here-document
  * @param shown the lines up to the next command. {@code …} stands for any text, and alone on a line for any lines
  */
-record PageCommand(String line, String shown) {
+public record PageCommand(String line, String shown) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
     private static final String PROMPT = "$ ";
     private static final String OMITTED = "…";
+    private static final Duration REPEAT_AFTER = Duration.ofMillis(500);
 
     private static final Pattern READS =
             Pattern.compile("(kubectl (get|exec|logs|events|auth)|curl|\\./troupe (history|diff|why)) ");
@@ -31,6 +39,37 @@ record PageCommand(String line, String shown) {
             "(?<!\\S)\\d\\d:\\d\\d:\\d\\d(?!\\S)", // a time of day
             "(?<![^ \n(])(\\d+m)?\\d+[sm](?![^ \n)])", // an age
             "(?<=\\w)-[b-z2-9]{6,10}-[b-z2-9]{5}\\b")); // the end of the name of a Deployment's pod
+
+    /**
+     * Runs the commands of a page, and compares their output and exit codes with it.
+     *
+     * @param shell has errors in its output
+     * @param timeout for which a command that only reads is repeated
+     */
+    public static void follow(String page, Runbook.Shell shell, Duration timeout)
+            throws IOException, InterruptedException {
+        List<PageCommand> commands = allOf(page);
+        assertThat(commands).isNotEmpty();
+        for (PageCommand command : commands) {
+            if (command.onlyReads()) {
+                await().atMost(timeout)
+                        .pollDelay(Duration.ZERO)
+                        .pollInterval(REPEAT_AFTER)
+                        .untilAsserted(() -> command.check(shell));
+            } else {
+                command.check(shell);
+            }
+        }
+    }
+
+    private void check(Runbook.Shell shell) throws IOException, InterruptedException {
+        Subprocess.Result result = shell.run(line);
+        assertThat(shows(result.output()) && fails() != result.ok())
+                .withFailMessage(
+                        "$ %s%nended with %d and printed:%n%s%nThe page shows:%n%s",
+                        line, result.exitCode(), result.output(), shown)
+                .isTrue();
+    }
 
     /** The commands of a page, in its order. */
     static List<PageCommand> allOf(String page) {

@@ -1,8 +1,8 @@
 package dev.troupe.multijvm.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.troupe.host.process.Subprocess;
 import dev.troupe.kubectl.KubectlProgram;
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,7 +20,6 @@ import java.util.Set;
 final class ReaderShell {
     private static final Path HOME = Path.of(System.getProperty("troupe.home"));
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final Duration REPEAT_AFTER = Duration.ofMillis(500);
 
     private static final String LAUNCHER = """
             case $1 in up) set -- "$@" --isolated ;; kubectl) shift && exec "$LAUNCHER" kubectl --dir "$PWD/.troupe" "$@" ;; esac
@@ -43,6 +41,7 @@ final class ReaderShell {
         script(
                 Files.createDirectory(directory.resolve("bin")).resolve("kubectl"),
                 "exec '" + KubectlProgram.matching() + "' \"$@\"\n");
+        script(directory.resolve("bin/sudo"), "exec \"$@\"\n"); // this reader is root already
         Files.createFile(directory.resolve("variables"));
     }
 
@@ -58,28 +57,10 @@ final class ReaderShell {
 
     /** Runs the commands of a page, and compares their output and exit codes with it. */
     void follow(String page) throws IOException, InterruptedException {
-        List<PageCommand> commands = PageCommand.allOf(page);
-        assertThat(commands).isNotEmpty();
-        for (PageCommand command : commands) {
-            if (command.onlyReads()) {
-                await().atMost(TIMEOUT)
-                        .pollDelay(Duration.ZERO)
-                        .pollInterval(REPEAT_AFTER)
-                        .untilAsserted(() -> check(command));
-            } else {
-                check(command);
-            }
-        }
-    }
-
-    private void check(PageCommand command) throws IOException, InterruptedException {
-        int exitCode = run(command.line());
-        String output = Files.readString(directory.resolve("output"));
-        assertThat(command.shows(output) && command.fails() == (exitCode != 0))
-                .withFailMessage(
-                        "$ %s%nended with %d and printed:%n%s%nThe page shows:%n%s",
-                        command.line(), exitCode, output, command.shown())
-                .isTrue();
+        PageCommand.follow(
+                page,
+                line -> new Subprocess.Result(run(line), Files.readString(directory.resolve("output")), ""),
+                TIMEOUT);
     }
 
     /** Returns the exit code. The output goes to a file, because {@code troupe up} leaves processes running. */

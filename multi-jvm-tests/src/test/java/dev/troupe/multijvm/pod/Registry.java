@@ -27,7 +27,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  *
  * @see <a href="https://github.com/opencontainers/distribution-spec">OCI distribution</a>
  */
-final class Registry {
+public final class Registry {
     static final String USER = "alice";
     static final String PASSWORD = "secret";
 
@@ -75,11 +75,15 @@ final class Registry {
 
     /** Arguments: an OCI archive, whose first image is served under every name, and a port on 127.0.0.1. */
     public static void main(String[] arguments) throws IOException {
-        Registry registry = new Registry(Path.of(arguments[0]));
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", Integer.parseInt(arguments[1])), 0);
-        server.createContext("/v2/", registry::answer);
-        server.start();
+        serve(Path.of(arguments[0]), server);
         System.out.println("ready");
+    }
+
+    /** Starts a server of this JVM, which serves the archive's first image under every name. */
+    public static void serve(Path archive, HttpServer server) throws IOException {
+        server.createContext("/v2/", new Registry(archive)::answer);
+        server.start();
     }
 
     private byte[] file(String name) {
