@@ -94,6 +94,11 @@ public final class Api {
         return send("GET", path, "application/json", "");
     }
 
+    /** @param accept the media types that the response may have */
+    public Answer get(String path, String accept) {
+        return send("GET", path, "application/json", accept, new byte[0]);
+    }
+
     public Answer post(String path, String json) {
         return send("POST", path, "application/json", json);
     }
@@ -131,12 +136,16 @@ public final class Api {
     }
 
     public Answer send(String method, String path, String contentType, byte[] body) {
+        return send(method, path, contentType, "application/json", body);
+    }
+
+    private Answer send(String method, String path, String contentType, String accept, byte[] body) {
         HttpRequest.BodyPublisher publisher =
                 body.length == 0 ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofByteArray(body);
         HttpRequest request = HttpRequest.newBuilder(URI.create(server + path))
                 .method(method, publisher)
                 .header("Content-Type", contentType)
-                .header("Accept", "application/json")
+                .header("Accept", accept)
                 .timeout(timeout)
                 .build();
         try {

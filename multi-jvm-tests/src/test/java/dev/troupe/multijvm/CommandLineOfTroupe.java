@@ -27,19 +27,33 @@ public record CommandLineOfTroupe(Path home, Path directory) {
 
     /** Runs a command that must succeed; returns its output. */
     public String run(String... arguments) {
-        Said said = attempt(arguments);
+        return outputOf(attempt(arguments), arguments);
+    }
+
+    /** As {@link #run}, for a command that takes no directory. */
+    public String runWithoutCluster(String... arguments) {
+        return outputOf(launch(List.of(arguments)), arguments);
+    }
+
+    private static String outputOf(Said said, String... arguments) {
         if (said.exitCode() != 0) {
-            throw new AssertionError("troupe " + String.join(" ", arguments) + " failed: " + said);
+            throw new AssertionError("troupe %s failed with %d: %s%s"
+                    .formatted(String.join(" ", arguments), said.exitCode(), said.err(), said.out()));
         }
         return said.out();
     }
 
     /** Runs a command that may fail. */
     public Said attempt(String... arguments) {
+        List<String> withDirectory = new ArrayList<>(List.of(arguments));
+        withDirectory.addAll(List.of("--dir", directory.toString()));
+        return launch(withDirectory);
+    }
+
+    private Said launch(List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(home.resolve("troupe").toString());
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("--dir", directory.toString()));
+        command.addAll(arguments);
         try {
             Path err = Files.createTempFile("troupe-command", ".err");
             ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());

@@ -55,6 +55,10 @@ public final class Kubectl {
         return new Kubectl(KubectlProgram.ofVersion(minor), kubeconfig);
     }
 
+    public Path program() {
+        return program;
+    }
+
     /** The same kubectl, with this default namespace. */
     public Kubectl in(String namespace) {
         return changed(config -> config.withObject("/contexts/0/context").put("namespace", namespace));

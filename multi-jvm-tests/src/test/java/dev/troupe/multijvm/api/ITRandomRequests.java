@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.LoggedFaults;
 import dev.troupe.multijvm.Sample;
 import dev.troupe.multijvm.SharedCluster;
 import dev.troupe.multijvm.Workspace;
-import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,24 +50,11 @@ class ITRandomRequests {
     private static final int REQUESTS = Integer.getInteger("troupe.random.requests", 6000);
     private static final Duration DEADLINE = Duration.ofSeconds(15);
     private static final int CLIENTS = 3;
-    private static final int LINES_OF_A_FAULT = 15;
     private static final String PREFIX = "random-";
 
     /** A BGPPeer that lost its selector would make the node connect to a random address. */
     private static final List<Sample> CHANGED_AT_RANDOM =
             Sample.all().stream().filter(sample -> sample != Sample.BGP_PEER).toList();
-
-    /** The parts of log messages that mean a failure of an actor or a request handler. */
-    private static final List<String> FAULTS = List.of(
-            " ERROR ",
-            "failed, restarting",
-            "the node agent failed",
-            "saw failure",
-            "Unhandled",
-            "NullPointerException",
-            "ClassCastException",
-            "StackOverflowError",
-            "OutOfMemoryError");
 
     private static final Sample RUNNING =
             new Sample("v1", "pods", true, """
@@ -136,7 +122,9 @@ class ITRandomRequests {
         assertThat(codes).as("requests that are carried out").containsKeys(200, 201, 422, 400);
         everyKindStillWorks();
         assertThat(api.get("/readyz?verbose").body()).contains("[+]node-agent ok", "[+]container-runtime ok");
-        assertThat(faults(logged)).as("seed " + SEED).isEmpty();
+        assertThat(LoggedFaults.in(cluster.nodeLog(), logged))
+                .as("seed " + SEED)
+                .isEmpty();
     }
 
     private void request(Random random) {
@@ -290,17 +278,6 @@ class ITRandomRequests {
         }
         api.post(RUNNING.collection(namespace), RUNNING.json(namespace, "runs-after-all"));
         workspace.awaitReady("runs-after-all");
-    }
-
-    private List<String> faults(long from) throws IOException {
-        byte[] log = Files.readAllBytes(cluster.nodeLog());
-        List<String> lines = new String(log, (int) from, log.length - (int) from, StandardCharsets.UTF_8)
-                .lines()
-                .toList();
-        return IntStream.range(0, lines.size())
-                .filter(i -> FAULTS.stream().anyMatch(lines.get(i)::contains))
-                .mapToObj(i -> String.join("\n", lines.subList(i, Math.min(lines.size(), i + LINES_OF_A_FAULT))))
-                .toList();
     }
 
     /** Deletes everything, whatever finalizers it has. */

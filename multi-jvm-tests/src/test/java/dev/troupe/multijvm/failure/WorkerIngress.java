@@ -27,7 +27,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** How requests reach pods of workers: by the Ingress proxy of each node, and by the API server. */
-final class WorkerIngress {
+public final class WorkerIngress {
     private static final String HOST = "shop.example";
     private static final String PAGE = "Welcome to nginx!\n";
     private static final int HTTP = 80;
@@ -143,7 +143,7 @@ final class WorkerIngress {
     }
 
     /** The status and the page. */
-    static String page(Socket socket, String host) throws IOException {
+    public static String page(Socket socket, String host) throws IOException {
         try (socket) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream()

@@ -1,0 +1,51 @@
+package dev.troupe.multijvm.extremes;
+
+import dev.troupe.multijvm.extremes.Bodies.Body;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What went wrong in a run. The run goes on after a finding, because the next one may have another cause. */
+final class Findings {
+    private static final int MAX_CHARACTERS = 2500;
+
+    private final List<String> findings = new ArrayList<>();
+
+    /** One check. */
+    interface Check {
+        void run() throws Exception;
+    }
+
+    synchronized void add(String finding) {
+        String shortened = finding.replaceAll("(.{1,8}?)\\1{20,}+", "$1$1$1…");
+        shortened = shortened.substring(0, Math.min(shortened.length(), MAX_CHARACTERS));
+        System.out.println("FINDING " + shortened);
+        findings.add(shortened);
+    }
+
+    /** Keeps the request's body in a file. */
+    void addRequest(String origin, String request, Body body, String response) {
+        try {
+            Path directory = Files.createDirectories(Path.of(System.getProperty("troupe.test.logs", "target")));
+            Path file = Files.write(Files.createTempFile(directory, "request-", ".body"), body.bytes());
+            add("%s%n  %s, %s in %s%n  %s".formatted(origin, request, body.contentType(), file, response));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void check(String what, Check check) {
+        try {
+            check.run();
+        } catch (Exception | AssertionError failure) {
+            add(what + ": " + failure);
+        }
+    }
+
+    synchronized List<String> all() {
+        return List.copyOf(findings);
+    }
+}

@@ -1,0 +1,155 @@
+package dev.troupe.multijvm.extremes;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.troupe.api.ApiPaths;
+import dev.troupe.api.codec.ProtobufEncoder;
+import dev.troupe.multijvm.Api;
+import dev.troupe.multijvm.ClusterUnderTest;
+import dev.troupe.multijvm.CommandLineOfTroupe;
+import dev.troupe.multijvm.Kubectl;
+import dev.troupe.multijvm.SeveralNodes;
+import dev.troupe.multijvm.extremes.ObjectTrial.Created;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** All who read what a cluster has accepted. */
+record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings findings) {
+    private static final List<String> MEDIA_TYPES = List.of(
+            "application/json",
+            "application/json;as=Table;v=v1;g=meta.k8s.io",
+            ProtobufEncoder.MEDIA_TYPE + ",application/json");
+
+    /** The readers that are quick enough for every seed. */
+    void readLive(Round round) {
+        String namespace = round.namespace();
+        List<String> addresses = cluster.controlAddresses();
+        for (ServedKind kind : storedKinds) {
+            for (int i = 0; i < addresses.size(); i++) {
+                get(cluster.administrator().at(addresses.get(i)), kind.collection(namespace), MEDIA_TYPES.get(i));
+            }
+        }
+        readAsWebPage(round);
+        kubectl("get", allKinds(), "-n", namespace, "-o", "wide");
+        kubectl("get", allKinds(), "-n", namespace, "-o", "yaml");
+        findings.check(namespace + ": troupe status", () -> {
+            // A generated Node is not Ready, so the exit code says nothing.
+            CommandLineOfTroupe.Said said = cluster.troupe().attempt("status");
+            assertThat(said.out()).as(said.err()).contains(ExtremesCluster.NODE_NAMES);
+            assertThat(said.err()).doesNotContain("Exception");
+        });
+    }
+
+    private String allKinds() {
+        return storedKinds.stream().map(ServedKind::qualifiedName).distinct().collect(joining(","));
+    }
+
+    private void readAsWebPage(Round round) {
+        String namespace = "namespace=" + round.namespace();
+        List<String> paths = new ArrayList<>(List.of(
+                "/openapi/v2",
+                "/troupe/members",
+                "/troupe/extent",
+                "/troupe/marks?after=10m&step=10&" + namespace,
+                "/troupe/diff?from=10m&" + namespace,
+                "/troupe/events?" + namespace,
+                "/troupe/logs?" + namespace,
+                ApiPaths.collection("metrics.k8s.io/v1beta1", "pods", round.namespace())));
+        for (Created object : round.created()) {
+            String about = "?object=" + object.kind().qualifiedName() + '/' + ApiPaths.encode(object.name())
+                    + (object.kind().namespaced() ? '&' + namespace : "");
+            List.of("why", "blame", "events").forEach(route -> paths.add("/troupe/" + route + about));
+        }
+        paths.forEach(path -> get(cluster.administrator(), path, "application/json"));
+    }
+
+    private void get(Api api, String path, String accept) {
+        findings.check("GET " + path + " as " + accept, () -> {
+            Api.Answer answer = api.get(path, accept);
+            // The routes of the history report a later failure in their last line.
+            if (answer.code() != 200 || answer.body().contains("\n{\"error\":")) {
+                String body = answer.body();
+                throw new AssertionError(answer.code() + " "
+                        + body.substring(body.stripTrailing().lastIndexOf('\n') + 1));
+            }
+        });
+    }
+
+    private void kubectl(String... arguments) {
+        Kubectl.Result result = cluster.kubectl().attempt("", arguments);
+        if (result.exitCode() != 0) {
+            findings.add("kubectl " + String.join(" ", arguments).replace(allKinds(), "KINDS") + ": " + result.err());
+        }
+    }
+
+    /** The commands of the history, which also read the objects of earlier seeds. */
+    void readHistory(Round round) {
+        String recording =
+                cluster.nodes().directory().resolve("extremes.recording").toString();
+        troupe("replay", "--verify");
+        troupe("history", "-n", round.namespace());
+        round.created().stream()
+                .filter(object -> object.kind().kind().equals("Deployment"))
+                .forEach(object -> troupe("why", "deployment/" + object.name(), "-n", round.namespace()));
+        troupe("record", recording, "--since", "24h");
+        findings.check("troupe open", () -> {
+            String listed = cluster.troupe()
+                    .runWithoutCluster(
+                            "open", recording, "--", cluster.kubectl().program().toString(), "get", allKinds(), "-A");
+            assertThat(listed.contains(round.namespace()))
+                    .as("the recording has the namespace")
+                    .isTrue();
+        });
+    }
+
+    private void troupe(String... arguments) {
+        findings.check("troupe " + arguments[0], () -> cluster.troupe().run(arguments));
+    }
+
+    /** All nodes stop and start, and then another cluster starts from a backup. Both have the objects. */
+    void restartAndRestore(Round round, Neighbour neighbour) {
+        Path backup = cluster.nodes().directory().resolve("extremes.backup");
+        troupe("backup", backup.toString());
+        Set<String> before = lasting(cluster.administrator(), round);
+        findings.check("the restart", () -> {
+            cluster.nodes().down();
+            cluster.nodes().up();
+            assertThat(lasting(cluster.administrator(), round)).containsAll(before);
+            neighbour.rollOut();
+        });
+        findings.check("the restored cluster", () -> restore(backup, round, before));
+    }
+
+    private void restore(Path backup, Round round, Set<String> before) throws IOException {
+        Path directory = ClusterUnderTest.newDirectory();
+        CommandLineOfTroupe restored = new CommandLineOfTroupe(directory);
+        try {
+            restored.run("restore", backup.toString(), "--runtime", "simulated", "--isolated");
+            restored.run("up", "--runtime", "simulated", "--isolated");
+            assertThat(lasting(Api.of(directory.resolve("kubeconfig"), ExtremesCluster.TIMEOUT), round))
+                    .containsAll(before);
+        } finally {
+            restored.attempt("down", "--purge");
+        }
+    }
+
+    /** The paths of the round's objects that exist. Pods and Jobs are left out, because they may end at any time. */
+    private static Set<String> lasting(Api api, Round round) {
+        Set<String> paths = new TreeSet<>();
+        for (Created object : round.created()) {
+            int code = SeveralNodes.awaitValue("an answer for " + object.path(), () -> {
+                int answered = api.get(object.path()).code();
+                return answered == 200 || answered == 404 ? answered : null;
+            });
+            if (code == 200 && !Set.of("Pod", "Job").contains(object.kind().kind())) {
+                paths.add(object.path());
+            }
+        }
+        return paths;
+    }
+}
