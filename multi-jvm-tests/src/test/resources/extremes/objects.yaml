@@ -110,6 +110,24 @@
 - {kind: VolumeSnapshot, spec: {source: {persistentVolumeClaimName: a}}}
 - {kind: VolumeSnapshotClass, driver: a.invalid, deletionPolicy: Retain, parameters: {a: a}}
 - {kind: VolumeSnapshotContent, spec: {driver: a.invalid, deletionPolicy: Retain, source: {snapshotHandle: a}, volumeSnapshotRef: {name: a, namespace: $NAME}}}
+- {kind: VolumeAttachment, spec: {attacher: a.invalid, nodeName: none, source: {persistentVolumeName: none}}}
+- kind: MutatingAdmissionPolicy
+  spec:
+    matchConstraints: {resourceRules: [{operations: [CREATE], apiGroups: [a.invalid], apiVersions: [v1], resources: [none]}]}
+    mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: "Object{}"}}]
+    reinvocationPolicy: Never
+- {kind: MutatingAdmissionPolicyBinding, spec: {policyName: none}}
+- {kind: GatewayClass, spec: {controllerName: a.invalid/a}}
+- {kind: Gateway, metadata: {name: web}, spec: {gatewayClassName: troupe, listeners: [{name: http, port: 8080, protocol: HTTP, hostname: a.invalid}]}}
+- kind: HTTPRoute
+  spec:
+    parentRefs: [{name: web}]
+    hostnames: [a.invalid]
+    rules:
+    - matches: [{path: {type: RegularExpression, value: /a}, headers: [{name: a, value: a}]}]
+      filters: [{type: RequestHeaderModifier, requestHeaderModifier: {set: [{name: a, value: a}]}}]
+      timeouts: {request: 1s}
+      backendRefs: [{name: web, port: 80, weight: 1}]
 - {kind: FreeForm, spec: {a: 1}}
 - kind: Structure
   spec:

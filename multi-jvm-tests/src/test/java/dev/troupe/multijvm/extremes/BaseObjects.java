@@ -35,10 +35,6 @@ final class BaseObjects {
                 .findFirst();
     }
 
-    boolean has(ServedKind kind) {
-        return find(kind).isPresent();
-    }
-
     /** @param name is used unless the kind needs a name of a special form */
     ObjectNode of(ServedKind kind, String namespace, String name) {
         String text = find(kind)

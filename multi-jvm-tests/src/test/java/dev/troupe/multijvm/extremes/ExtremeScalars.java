@@ -57,7 +57,7 @@ final class ExtremeScalars {
     private static final List<String> NUMBERS = words("1e400 -1e400 1e-400 1e308 5e-324 -0 -0.0 1.0 1E+2 1e999999999"
             + " 1e-999999999 1e2147483648 0e999999999 9223372036854775808 18446744073709551616 0.1");
     private static final List<String> QUANTITIES = words("0 1n 1m 999999999n 7Ei 8Ei 1000E 9223372036854775807"
-            + " 9223372036854775807m 9223372036854775808 99999999999999999999Ei 1e18 1e400 1e-400 1e999999999"
+            + " 9223372036854775807m 9223372036854775808 99999999999999999999Ei 1e18 1e300 1000e300 1e400 1e-400 1e999999999"
             + " 1e-999999999 1e2147483647 -1 -8Ei");
     private static final List<String> TIMES = words("0001-01-01T00:00:01 0000-01-01T00:00:00 1969-12-31T23:59:59"
             + " 1970-01-01T00:00:00 2262-04-12T00:00:00 9999-12-31T23:59:59");
@@ -128,9 +128,9 @@ final class ExtremeScalars {
             case BOOLEAN -> NODES.booleanNode(!valid.asBoolean());
             case INTEGER -> Bodies.raw(pick(field.format().equals("int32") || oneIn(3) ? INT32 : INT64));
             case NUMBER -> number();
-            case QUANTITY -> NODES.textNode(oneIn(10) ? "9".repeat(1000) : pick(QUANTITIES));
+            case QUANTITY -> NODES.textNode(oneIn(10) ? "9".repeat(pick(List.of(510, 1000))) + ".5" : pick(QUANTITIES));
             case INT_OR_STRING -> oneIn(2) ? Bodies.raw(pick(INT32)) : NODES.textNode(pick(INT32) + '%');
-            case TIME -> NODES.textNode(pick(TIMES) + ".999999" + pick(List.of("Z", "Z", "+23:59", "-23:59")));
+            case TIME -> NODES.textNode(pick(TIMES) + ".999999" + pick(List.of("Z", "Z", "+18:00", "-18:00")));
             case BYTES -> {
                 byte[] bytes = new byte[length() * 3 / 4];
                 random.nextBytes(bytes);

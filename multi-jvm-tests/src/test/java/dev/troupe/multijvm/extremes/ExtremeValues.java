@@ -67,7 +67,7 @@ final class ExtremeValues {
             case STRUCT -> struct(field, (ObjectNode) start);
             case MAP -> map(field, (ObjectNode) start);
             case LIST -> list(field, (ArrayNode) start);
-            case FREE_FORM -> NODES.objectNode().set(scalars.oneIn(3) ? scalars.key() : "f:a", freeForm());
+            case FREE_FORM -> (start instanceof ObjectNode fields ? fields.deepCopy() : NODES.objectNode()).set(scalars.oneIn(3) ? scalars.key() : "f:a", freeForm());
             case TEXT, BYTES, TIME, QUANTITY, INT_OR_STRING, INTEGER, NUMBER, BOOLEAN -> scalars.of(field, start);
         };
     }
@@ -114,8 +114,10 @@ final class ExtremeValues {
                     + "}}".repeat(depth));
         }
         ObjectNode struct = valid.deepCopy();
+        boolean onlyNumbers = scalars.oneIn(3);
         List<String> absent = field.fieldNames().stream()
                 .filter(name -> mayChange(name) && !valid.has(name))
+                .filter(name -> !onlyNumbers || field.child(name).isNumeric())
                 .toList();
         List<String> names = absent.isEmpty() || scalars.oneIn(4) ? field.fieldNames() : absent;
         String name = names.isEmpty() ? "" : scalars.pick(names);

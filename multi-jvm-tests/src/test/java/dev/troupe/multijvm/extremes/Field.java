@@ -1,5 +1,7 @@
 package dev.troupe.multijvm.extremes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.troupe.api.Json;
@@ -81,6 +83,10 @@ record Field(String name, String typeName, String description, JsonNode schema, 
         };
     }
 
+    boolean isNumeric() {
+        return Set.of(Type.INTEGER, Type.NUMBER, Type.INT_OR_STRING, Type.QUANTITY, Type.TIME).contains(type());
+    }
+
     String format() {
         return Json.text(schema, "format");
     }
@@ -92,6 +98,21 @@ record Field(String name, String typeName, String description, JsonNode schema, 
             case MAP -> resolved(name, schema.path("additionalProperties"));
             case LIST -> resolved(name, schema.path("items"));
             default -> resolved(key, MissingNode.getInstance());
+        };
+    }
+
+    /** Below a free-form field, the present value gives the type. */
+    Field child(String key, JsonNode value) {
+        return type() == Type.FREE_FORM ? resolved(key, schemaOf(value)) : child(key);
+    }
+
+    private static JsonNode schemaOf(JsonNode value) {
+        ObjectNode inferred = Bodies.NODES.objectNode();
+        return switch (value.getNodeType()) {
+            case STRING -> inferred.put("type", "string");
+            case NUMBER -> inferred.put("type", "integer");
+            case ARRAY -> inferred.put("type", "array").set("items", schemaOf(value.path(0)));
+            default -> inferred;
         };
     }
 

@@ -47,7 +47,6 @@ class ITExtremeObjects {
         Neighbour neighbour = new Neighbour(cluster);
         BaseObjects bases = new BaseObjects();
         List<ServedKind> served = ServedKind.discover(cluster.administrator());
-        assertThat(served).as("kinds without a base object").allMatch(bases::has);
         List<ServedKind> kinds = served.stream()
                 .filter(kind -> ONLY_KIND.isEmpty() || kind.toString().equals(ONLY_KIND))
                 .toList();

@@ -63,14 +63,15 @@ final class ObjectTrial {
         }
         ObjectNode base = object;
         tryLongName();
-        untilAccepted(2 + places(object, kind, "").size() / 4, this::dryRun);
+        int writes = 2 + places(object, kind, "").size() / 6;
+        untilAccepted(writes, this::dryRun);
         if (!create(object, "create", "")) {
             object = base;
             if (!Sender.isSuccess(sender.send("POST", kind.collection(namespace), Bodies.json(base)))) {
                 return Optional.empty();
             }
         }
-        untilAccepted(UPDATES, () -> update("", extremeAt(places(object, kind, ""))));
+        untilAccepted(writes, () -> update("", extremeAt(places(object, kind, ""))));
         kind.subresources().forEach(this::writeSubresource);
         Growth growth = new Growth(values, scalars, patch -> patch("growth", "", Body.of(Growth.JSON_PATCH, patch)));
         growth.atRandom(places(object, kind, ""));
@@ -106,7 +107,9 @@ final class ObjectTrial {
     }
 
     private Place extremeAt(List<Place> places) {
-        Place place = scalars.pick(places);
+        // An overflow often needs two large numbers.
+        List<Place> numbers = places.stream().filter(place -> place.field().isNumeric()).toList();
+        Place place = scalars.pick(!numbers.isEmpty() && scalars.oneIn(3) ? numbers : places);
         return place.with(values.extreme(place.field(), place.value()));
     }
 

@@ -31,13 +31,13 @@ record Place(JsonPointer pointer, Field field, JsonNode value) {
             for (int i = 0; i < Math.min(value.size(), FIRST_ELEMENTS); i++) {
                 new Place(pointer.appendIndex(i), field.element(), value.get(i)).collect(places, mayChange);
             }
-        } else if (field.type() != Field.Type.FREE_FORM) {
+        } else {
             value.propertyStream()
                     .limit(field.type() == Field.Type.MAP ? FIRST_ELEMENTS : Integer.MAX_VALUE)
                     .filter(child -> mayChange.test(child.getKey()))
                     .forEach(child -> new Place(
                                     pointer.appendProperty(child.getKey()),
-                                    field.child(child.getKey()),
+                                    field.child(child.getKey(), child.getValue()),
                                     child.getValue())
                             .collect(places, mayChange));
         }
