@@ -40,7 +40,7 @@ final class ExtremeValues {
             List.of("name", "port", "containerPort", "ip", "mountPath", "path", "host", "key", "uid", "topologyKey");
 
     private static final List<Integer> COUNTS = List.of(2, 8, 32, 32, 64, 100, 256, 1000, 1000, 10_000);
-    private static final List<Integer> DEPTHS = List.of(30, 90, 240, 480, 490, 493, 496, 498, 990, 9990);
+    private static final List<Integer> DEPTHS = List.of(30, 90, 240, 470, 480, 483, 488, 496, 498, 990, 9990);
     private static final int MAX_LIST_BYTES = 400_000;
 
     /** Each one is a process on the machine of the test. */

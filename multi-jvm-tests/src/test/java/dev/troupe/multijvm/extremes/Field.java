@@ -34,7 +34,7 @@ record Field(String name, String typeName, String description, JsonNode schema, 
         FREE_FORM
     }
 
-    /** The type of a kind's objects. */
+    /** The type of a kind's objects. It is free-form if the document lacks it, as it does for reviews. */
     static Field ofKind(JsonNode document, String apiVersion, String kind) {
         JsonNode types = document.at("/components/schemas");
         for (JsonNode schema : types) {
@@ -46,7 +46,7 @@ record Field(String name, String typeName, String description, JsonNode schema, 
                 }
             }
         }
-        throw new AssertionError("OpenAPI does not describe " + kind + " of " + apiVersion);
+        return new Field("", kind, "", MissingNode.getInstance(), types);
     }
 
     private Field resolved(String fieldName, JsonNode use) {

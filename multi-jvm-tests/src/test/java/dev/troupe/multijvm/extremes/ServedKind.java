@@ -41,7 +41,7 @@ record ServedKind(
                     .filter(ServedKind::takesObjects)
                     .toList();
             if (!written.isEmpty()) {
-                JsonNode document = SeveralNodes.read(api, "/openapi/v3" + path);
+                JsonNode document = Bodies.read(api.get("/openapi/v3" + path).body());
                 kinds.addAll(below("", written, apiVersion, document));
             }
         }
