@@ -1,5 +1,6 @@
 package dev.troupe.workload.plan;
 
+import java.util.concurrent.TimeUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ public final class PodDeletionOrder {
 
     /** The age's order of magnitude in powers of two; -1 if it is not positive. */
     private static int ageRank(Instant since, Instant now) {
-        long nanos = Duration.between(since, now).toNanos();
+        long nanos = TimeUnit.NANOSECONDS.convert(Duration.between(since, now)); // saturates after 292 years
         return nanos <= 0 ? -1 : 63 - Long.numberOfLeadingZeros(nanos);
     }
 }

@@ -38,6 +38,7 @@ class PodDeletionOrderTest {
                             .put("restartCount", 4)),
             pod("younger").onNode("calm").ready(ago(1000)).with(created(ago(1100))),
             pod("older").onNode("calm").ready(ago(1000)).with(created(ago(100_000))),
+            pod("ancient").onNode("calm").ready(Instant.parse("0001-01-01T00:00:01Z")),
             pod("costly")
                     .onNode("calm")
                     .ready(ago(1000))

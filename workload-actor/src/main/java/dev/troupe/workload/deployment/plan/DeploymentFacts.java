@@ -57,7 +57,7 @@ public record DeploymentFacts(
                 spec.path("paused").asBoolean(false),
                 replicas,
                 recreate,
-                surge,
+                Math.min(surge, Integer.MAX_VALUE - replicas),
                 Math.min(unavailable, replicas),
                 spec.path("minReadySeconds").asInt(0),
                 spec.path("revisionHistoryLimit").asInt(Integer.MAX_VALUE),
@@ -85,7 +85,8 @@ public record DeploymentFacts(
         if (!text.endsWith("%")) {
             return value.asInt(0);
         }
-        int percent = Integer.parseInt(text.substring(0, text.length() - 1));
-        return Math.toIntExact(up ? Math.ceilDiv((long) percent * total, 100) : (long) percent * total / 100);
+        // The API accepts any number of digits.
+        long percent = (long) Math.min(Double.parseDouble(text.substring(0, text.length() - 1)), Integer.MAX_VALUE);
+        return Math.clamp(up ? Math.ceilDiv(percent * total, 100) : percent * total / 100, 0, Integer.MAX_VALUE);
     }
 }

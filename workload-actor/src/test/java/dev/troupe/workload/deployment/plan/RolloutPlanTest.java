@@ -1,5 +1,6 @@
 package dev.troupe.workload.deployment.plan;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -43,6 +44,13 @@ class RolloutPlanTest {
         assertThat(steps(deployment(10).image("new"), set("old", 10, 10)))
                 .singleElement()
                 .isEqualTo(new DeploymentAction.Create(3, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2147483647", "2147483647%", "99999999999999999999%"})
+    void aHugeSurgeCreatesAllAtOnce(String surge) {
+        assertThat(steps(deployment(10).image("new").rollingUpdate(surge, "0"), set("old", 10, 10)))
+                .containsExactly(new DeploymentAction.Create(10, 2));
     }
 
     @Test
