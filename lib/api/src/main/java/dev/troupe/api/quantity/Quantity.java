@@ -117,7 +117,10 @@ public final class Quantity implements Comparable<Quantity> {
      * {@link #parse}.
      */
     public static String canonical(String text) {
-        return parse(text).toString();
+        String canonical = parse(text).toString();
+        // It may be longer or have a larger exponent, and it is what all later readers must parse.
+        parse(canonical);
+        return canonical;
     }
 
     /** Returns the amount as a whole number, rounded away from zero and limited to the range of long. */

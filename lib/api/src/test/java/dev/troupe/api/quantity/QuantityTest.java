@@ -161,4 +161,11 @@ class QuantityTest {
                     .isEqualTo(quantity.toString());
         }
     }
+
+    @Test
+    void refusesWhatItCouldNotParseInTheCanonicalForm() {
+        assertThat(Quantity.canonical("100e300")).isEqualTo("100e300");
+        assertThatThrownBy(() -> Quantity.canonical("1000e300")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Quantity.canonical("9".repeat(510) + ".5")).hasMessage(Quantity.FORMAT_ERROR);
+    }
 }
