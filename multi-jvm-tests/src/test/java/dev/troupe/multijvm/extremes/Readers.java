@@ -55,8 +55,8 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                 "/openapi/v2",
                 "/troupe/members",
                 "/troupe/extent",
-                "/troupe/marks?after=10m&step=10&" + namespace,
-                "/troupe/diff?from=10m&" + namespace,
+                "/troupe/marks?after=1&step=10&" + namespace,
+                "/troupe/diff?from=1&" + namespace,
                 "/troupe/events?" + namespace,
                 "/troupe/logs?" + namespace,
                 ApiPaths.collection("metrics.k8s.io/v1beta1", "pods", round.namespace())));
