@@ -190,8 +190,10 @@ public final class JvmOptions {
                 // The heap stays close to the size of its live objects, and grows only if necessary.
                 "-XX:MinHeapFreeRatio=20",
                 "-XX:MaxHeapFreeRatio=40",
+                // Work on an object of 500 levels takes over 512 KiB. Only the part of a stack that is used takes
+                // memory.
                 // With ARM's pages of 64 KiB, the JVM keeps 320 KiB of each stack for itself.
-                System.getProperty("os.arch").equals("aarch64") ? "-Xss1m" : "-Xss512k",
+                System.getProperty("os.arch").equals("aarch64") ? "-Xss2m" : "-Xss1536k",
                 // Fewer misses in the processor's table of pages, which are expensive in virtual machines.
                 "-XX:+UseTransparentHugePages",
                 "-XX:+SegmentedCodeCache",

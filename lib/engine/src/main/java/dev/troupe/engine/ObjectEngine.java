@@ -116,7 +116,16 @@ public final class ObjectEngine {
         return decision;
     }
 
+    /** Pekko would end the JVM at a StackOverflowError, and the client's retry would end the next node. */
     private Decision compute(@Nullable StoredObject current, WriteAttempt attempt) {
+        try {
+            return computeByVerb(current, attempt);
+        } catch (StackOverflowError e) {
+            throw ApiException.badRequest("the object, or an expression in it, is nested too deeply");
+        }
+    }
+
+    private Decision computeByVerb(@Nullable StoredObject current, WriteAttempt attempt) {
         WriteRequest request = attempt.request();
         return switch (request) {
             case WriteRequest.Create create -> creation.create(current, create, attempt);

@@ -19,6 +19,7 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteRequest.PatchType;
 import dev.troupe.protocol.object.WriteResponse.Outcome;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,18 @@ class ObjectEngineTest {
         assertThat(created.tree().at("/metadata/uid").asText()).isEqualTo("uid-1");
         assertThat(created.tree().at("/metadata/creationTimestamp").asText()).isEqualTo("2026-01-02T03:04:05Z");
         assertThat(created.tree().at("/metadata/resourceVersion").asText()).isEqualTo("7");
+    }
+
+    @Test
+    void aWriteThatExhaustsTheStackIsRefused() {
+        ResourceStrategy recursive = new ResourceStrategy() {
+            @Override
+            public void prepareCreate(ObjectNode object, Instant now) {
+                throw new StackOverflowError();
+            }
+        };
+
+        assertRefused(() -> engine("configmaps", recursive).decide(null, create("a"), NOW), 400, "BadRequest");
     }
 
     @Test
