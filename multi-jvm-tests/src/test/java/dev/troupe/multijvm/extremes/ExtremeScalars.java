@@ -12,7 +12,8 @@ import java.util.Random;
  * reserved for documentation and tests.
  */
 final class ExtremeScalars {
-    private static final List<Integer> LENGTHS = List.of(15, 63, 63, 128, 253, 253, 256, 1024, 4096, 15_000, 33_000, 60_000);
+    private static final List<Integer> LENGTHS =
+            List.of(15, 63, 63, 128, 253, 253, 256, 1024, 4096, 15_000, 33_000, 60_000);
     private static final List<Integer> RARE_LENGTHS = List.of(140_000, 250_000, 1_000_000);
     private static final List<String> ODD_CHARACTERS = List.of(
             "\0",

@@ -67,7 +67,9 @@ final class ExtremeValues {
             case STRUCT -> struct(field, (ObjectNode) start);
             case MAP -> map(field, (ObjectNode) start);
             case LIST -> list(field, (ArrayNode) start);
-            case FREE_FORM -> (start instanceof ObjectNode fields ? fields.deepCopy() : NODES.objectNode()).set(scalars.oneIn(3) ? scalars.key() : "f:a", freeForm());
+            case FREE_FORM ->
+                (start instanceof ObjectNode fields ? fields.deepCopy() : NODES.objectNode())
+                        .set(scalars.oneIn(3) ? scalars.key() : "f:a", freeForm());
             case TEXT, BYTES, TIME, QUANTITY, INT_OR_STRING, INTEGER, NUMBER, BOOLEAN -> scalars.of(field, start);
         };
     }

@@ -1,12 +1,12 @@
 package dev.troupe.multijvm.extremes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -84,7 +84,8 @@ record Field(String name, String typeName, String description, JsonNode schema, 
     }
 
     boolean isNumeric() {
-        return Set.of(Type.INTEGER, Type.NUMBER, Type.INT_OR_STRING, Type.QUANTITY, Type.TIME).contains(type());
+        return Set.of(Type.INTEGER, Type.NUMBER, Type.INT_OR_STRING, Type.QUANTITY, Type.TIME)
+                .contains(type());
     }
 
     String format() {

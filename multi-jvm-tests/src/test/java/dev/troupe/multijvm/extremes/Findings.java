@@ -1,10 +1,5 @@
 package dev.troupe.multijvm.extremes;
 
-import dev.troupe.multijvm.extremes.Bodies.Body;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,21 +15,10 @@ final class Findings {
     }
 
     synchronized void add(String finding) {
-        String shortened = finding.replaceAll("(.{1,8}?)\\1{20,}+", "$1$1$1…");
+        String shortened = finding.replaceAll("(.{1,12}?)\\1{20,}+", "$1$1$1…");
         shortened = shortened.substring(0, Math.min(shortened.length(), MAX_CHARACTERS));
         System.out.println("FINDING " + shortened);
         findings.add(shortened);
-    }
-
-    /** Keeps the request's body in a file. */
-    void addRequest(String origin, String request, Body body, String response) {
-        try {
-            Path directory = Files.createDirectories(Path.of(System.getProperty("troupe.test.logs", "target")));
-            Path file = Files.write(Files.createTempFile(directory, "request-", ".body"), body.bytes());
-            add("%s%n  %s, %s in %s%n  %s".formatted(origin, request, body.contentType(), file, response));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     void check(String what, Check check) {

@@ -108,7 +108,8 @@ final class ObjectTrial {
 
     private Place extremeAt(List<Place> places) {
         // An overflow often needs two large numbers.
-        List<Place> numbers = places.stream().filter(place -> place.field().isNumeric()).toList();
+        List<Place> numbers =
+                places.stream().filter(place -> place.field().isNumeric()).toList();
         Place place = scalars.pick(!numbers.isEmpty() && scalars.oneIn(3) ? numbers : places);
         return place.with(values.extreme(place.field(), place.value()));
     }

@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.extremes.Bodies.Body;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -14,7 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * @param origin says how to repeat these requests
  */
 record Sender(Api user, Api administrator, Findings findings, String origin) {
-    private static final Api.Answer NO_ANSWER = new Api.Answer(0, "", 0);
     private static final Body NO_BODY = new Body("application/json", new byte[0]);
 
     static boolean isSuccess(Api.Answer answer) {
@@ -34,13 +37,24 @@ record Sender(Api user, Api administrator, Findings findings, String origin) {
                 answer = sendWhenAdmitted(administrator, method, path, body);
             }
         } catch (IllegalStateException unanswered) {
-            findings.addRequest(origin, method + ' ' + path, body, "no answer: " + unanswered.getCause());
-            return NO_ANSWER;
+            throw new AssertionError(
+                    describe(method, path, body) + " got no answer: " + unanswered.getCause(), unanswered);
         }
         if (!isSuccess(answer) && !isClearRefusal(answer)) {
-            findings.addRequest(origin, method + ' ' + path, body, answer.code() + " " + answer.body());
+            findings.add(origin + ": " + describe(method, path, body) + " got " + answer.code() + " " + answer.body());
         }
         return answer;
+    }
+
+    /** Keeps the request's body in a file. */
+    private static String describe(String method, String path, Body body) {
+        try {
+            Path directory = Files.createDirectories(Path.of(System.getProperty("troupe.test.logs", "target")));
+            Path file = Files.write(Files.createTempFile(directory, "request-", ".body"), body.bytes());
+            return "%s %s with the %s in %s".formatted(method, path, body.contentType(), file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Api.Answer sendWhenAdmitted(Api api, String method, String path, Body body) {

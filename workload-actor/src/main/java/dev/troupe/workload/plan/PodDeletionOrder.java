@@ -1,11 +1,11 @@
 package dev.troupe.workload.plan;
 
-import java.util.concurrent.TimeUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Selects the pods to delete when there are too many. The order is the one that Kubernetes documents for ReplicaSets,
