@@ -222,7 +222,7 @@ public final class Backups {
         private void delete(FormerKeys former, List<FormerKeys.Claim> expired, Instant from) {
             try {
                 for (FormerKeys.Claim claim : expired) {
-                    former.delete(claim, from, context.clock().instant());
+                    former.delete(claim, from);
                 }
                 formerKeysProblem = "";
             } catch (IOException e) {

@@ -129,7 +129,7 @@ final class FormerKeys {
      *
      * @throws IOException if they stay
      */
-    void delete(Claim claim, Instant from, Instant now) throws IOException {
+    void delete(Claim claim, Instant from) throws IOException {
         try (Archive present = new Archive(place, key);
                 Archive former = new Archive(place, claim.key())) {
             Optional<Instant> end =
@@ -152,7 +152,7 @@ final class FormerKeys {
                 var _ = trial.journal(_ -> {});
             }
             if (!volumes.isEmpty()) {
-                present.volumes().takeOver(former.volumes(), from, spool, now);
+                present.volumes().takeOver(former.volumes(), from, spool);
             }
             BlobArchive.takeOver(present, former, spool);
             takeOverClaims(present, former);

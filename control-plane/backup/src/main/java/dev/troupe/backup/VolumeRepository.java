@@ -197,9 +197,9 @@ public final class VolumeRepository {
     }
 
     /** Copies the backups of a former key that the states from a time on still need, and then checks this repository. */
-    void takeOver(VolumeRepository former, Instant from, Spool spool, Instant now) throws IOException {
+    void takeOver(VolumeRepository former, Instant from, Spool spool) throws IOException {
         if (!exists()) {
-            create(now);
+            create();
         }
         List<VolumeBackup> own = list();
         List<VolumeBackup> missing = former.list().stream()

@@ -54,7 +54,7 @@ class ITFormerKeys extends ShippedJournal {
         FormerKeys former = new FormerKeys(place, key, journal, spool(), node());
         former.claim(head);
         for (FormerKeys.Claim claim : former.expired(writer.keptFrom())) {
-            former.delete(claim, writer.keptFrom(), clock.instant());
+            former.delete(claim, writer.keptFrom());
         }
     }
 
@@ -244,7 +244,7 @@ class ITFormerKeys extends ShippedJournal {
         try (Archive archive = new Archive(place, key)) {
             VolumeRepository volumes = archive.volumes();
             if (!volumes.exists()) {
-                volumes.create(clock.instant());
+                volumes.create();
             }
             volumes.add(ITVolumeArchive.copy(volume, ""), content(seed), clock.instant(), spool().newFile());
         }
