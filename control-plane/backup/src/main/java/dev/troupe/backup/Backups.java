@@ -140,7 +140,7 @@ public final class Backups {
 
         @Override
         public String warning() {
-            return Stream.of(warning, shipment.formerKeysProblem)
+            return Stream.of(warning, shipment.formerKeysProblem, shipment.unprovenKeys)
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining("; "));
         }
@@ -157,6 +157,9 @@ public final class Backups {
 
         /** Why backups with a former key stay; else empty. */
         private String formerKeysProblem = "";
+
+        /** The outdated backups with a former key that may be another cluster's; else empty. */
+        private String unprovenKeys = "";
 
         Shipment(BackupTarget place) {
             this.place = place;
@@ -208,7 +211,12 @@ public final class Backups {
                 }
                 formerKeysSeen = context.clock().instant();
                 FormerKeys former = new FormerKeys(place, key, journal, spool, settings.node());
-                former.claim(context.feed().head());
+                unprovenKeys = former.claim(context.feed().head()).stream()
+                        .filter(claim -> claim.end().isBefore(current.keptFrom()))
+                        .map(claim ->
+                                "the backups in the directory " + claim.key().cluster()
+                                        + " have a former key and stay; delete them if they are this cluster's")
+                        .collect(Collectors.joining("; "));
                 if (!isWithin(settings.interval(), deletionFailed)) {
                     Instant from = current.keptFrom();
                     delete(former, former.expired(from), from);

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +55,9 @@ final class FormerKeys {
         this.node = node;
     }
 
-    /** Claims the backups of the keys that this node has had, if they are this journal's. */
-    void claim(long head) throws IOException {
+    /** Claims the backups of the keys that this node has had, if they are this journal's. Returns those that it could not prove. */
+    List<Claim> claim(long head) throws IOException {
+        List<Claim> unproven = new ArrayList<>();
         List<BackupKey> formerKeys = BackupKey.known(node.pki()).stream()
                 .filter(each -> !each.cluster().equals(key.cluster()))
                 .toList();
@@ -71,9 +73,12 @@ final class FormerKeys {
                 if (!isClaimed && isOwn(former, newest, head)) {
                     add(present, claim);
                     LOG.info("the backups with the former key {} in {} will expire", formerKey.cluster(), place);
+                } else if (!isClaimed) {
+                    unproven.add(claim);
                 }
             }
         }
+        return unproven;
     }
 
     /** The newest full backup and the changes after it, sorted by time. */
