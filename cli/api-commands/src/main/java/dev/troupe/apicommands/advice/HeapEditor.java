@@ -169,6 +169,10 @@ final class HeapEditor {
         if (mustOverride && !isInCommand && !maximum.group().equals(variable)) {
             return new Unsafe("its JVM may have a larger -Xms or -XX:SoftMaxHeapSize that the template does not show");
         }
+        // The JVM may get it through another variable, after the patched options.
+        if (mustOverride && template.hasLookalikeFloor(heap, jvm.option())) {
+            return new Unsafe("the template has a larger -Xms or -XX:SoftMaxHeapSize, which its JVM may get");
+        }
         boolean showsInitial = dependents.stream().anyMatch(place -> place.kind() == Kind.INITIAL);
         List<String> options = new ArrayList<>();
         if (!showsInitial && (shrinks ? mustOverride : mayStartWithAll())) {

@@ -84,6 +84,12 @@ final class HeapOptions {
                 .toList();
     }
 
+    /** Whether something that looks like {@code -Xms} or a soft maximum is above the first size, and not above the second. */
+    boolean hasLookalikeFloor(long above, long upTo) {
+        return lookalikes.stream()
+                .anyMatch(size -> size.kind().isFloor() && size.bytes() > above && size.bytes() <= upTo);
+    }
+
     JvmLaunches launches() {
         return launches;
     }

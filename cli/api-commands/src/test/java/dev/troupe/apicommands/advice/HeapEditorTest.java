@@ -28,6 +28,15 @@ final class HeapEditorTest {
         return new HeapEditor(container, jvm).set(heapMebibytes * MIB);
     }
 
+    @Test
+    void doesNotLowerTheHeapBelowAMinimumThatAnotherVariableMayBring() {
+        JsonNode container = Json.read("""
+                {"command": ["sh", "-c", "exec java -Xmx64m $JAVA_OPTS -jar a.jar"],
+                 "env": [{"name": "MIN", "value": "-Xms64m"}, {"name": "JAVA_OPTS", "value": "$(MIN) -Dx=y"}]}""");
+
+        assertThat(edit(container, 64 * MIB, false, 32)).isInstanceOf(HeapEditor.Unsafe.class);
+    }
+
     private static ObjectNode patched(ObjectNode container, HeapEditor.Edit edit) {
         assertThat(edit).as(container.toString()).isInstanceOf(HeapEditor.Fields.class);
         ObjectNode patch = ((HeapEditor.Fields) edit).patch();
