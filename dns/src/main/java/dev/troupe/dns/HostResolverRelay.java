@@ -37,8 +37,8 @@ public final class HostResolverRelay {
     private static final FailureLog FAILURES = new FailureLog(LoggerFactory.getLogger(HostResolverRelay.class), "dns");
     private static final int PORT = 53;
     private static final int LARGEST_BYTES = 65_535;
-    private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int AT_ONCE = 128;
+    private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int AT_ONCE = 1024;
 
     private final Path hostNetwork;
     private final List<Path> files;
@@ -126,6 +126,8 @@ public final class HostResolverRelay {
             // Without room, the client asks again.
             if (room.tryAcquire()) {
                 Thread.ofVirtual().start(() -> answer(datagrams, query, server));
+            } else {
+                FAILURES.warn("relay a query to the host's DNS server", server, "too many queries wait");
             }
         }
     }
