@@ -9,10 +9,12 @@ import dev.troupe.controllermanager.ClusterSingletons;
 import dev.troupe.persistence.Persistence;
 import dev.troupe.protocol.node.NodeLease;
 import dev.troupe.protocol.object.ObjectClient;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +57,7 @@ public final class NodeHealthChecks {
         readiness.put(
                 "change-feed",
                 () -> problem(persistence.feed().catchUp(), "this node does not receive the commits of the others"));
-        readiness.put("entities", () -> problem(objects.get(ANY), "the entity of " + ANY + " does not answer"));
+        readiness.put("entities", () -> problem(answerOfEntity(objects), "the entity of " + ANY + " does not answer"));
         services.checks()
                 .forEach((name, check) ->
                         readiness.put(name, () -> told(check.get(), "the " + name + " does not answer")));
@@ -87,5 +89,14 @@ public final class NodeHealthChecks {
             Thread.currentThread().interrupt();
             return Optional.of("interrupted");
         }
+    }
+
+    /** An entity whose object cannot be read has answered too. */
+    private static CompletionStage<Boolean> answerOfEntity(ObjectClient objects) {
+        return objects.get(ANY)
+                .thenApply(_ -> true)
+                .exceptionallyCompose(failure -> UnreadableObjects.isRefusal(failure)
+                        ? CompletableFuture.completedFuture(true)
+                        : CompletableFuture.failedFuture(failure));
     }
 }

@@ -33,8 +33,8 @@ record EntityHost(
      * @param before the object that the entry changes; null for a creation
      */
     @Nullable
-    ApiException refusal(@Nullable StoredObject before, JournalEntry entry) {
-        ApiException premature = new AbsenceGuard(this::kindOf).refusal(journal.unreadable(), before, entry);
+    ApiException refusal(ObjectCommand.Write write, @Nullable StoredObject before, JournalEntry entry) {
+        ApiException premature = new AbsenceGuard(this::kindOf).refusal(write.unreadable(), before, entry);
         return premature != null ? premature : journal.refusal(before, entry);
     }
 

@@ -180,7 +180,7 @@ final class EntityRequest {
 
     private void write(WriteRequest write) {
         if (opensWrite()) {
-            ask(replyTo -> new ObjectCommand.Write(write, id, replyTo), (reply, failure) -> {
+            ask(replyTo -> new ObjectCommand.Write(write, id, start.unreadable(), replyTo), (reply, failure) -> {
                 if (reply instanceof ObjectCommand.Unsure || isNotWritten(reply)) {
                     closeWrite();
                 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.engine.Decision;
 import dev.troupe.protocol.WireMessage;
 import dev.troupe.protocol.object.StoredObject;
@@ -14,6 +15,7 @@ import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.protocol.object.WriteResponse;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +29,22 @@ sealed interface ObjectCommand {
      * Changes the object.
      *
      * @param id identifies the request if it is sent again; the uid of the object that it creates. Empty if it is sent once
+     * @param unreadable the objects that the sender's node cannot read, which its controllers may take for absent
      */
     record Write(
             WriteRequest request,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String id,
-            ActorRef<Reply> replyTo) implements ObjectCommand, WireMessage {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<ResourceKey> unreadable,
+            ActorRef<Reply> replyTo)
+            implements ObjectCommand, WireMessage {
         @SuppressWarnings("ConstantValue") // Jackson passes null if the field is missing
         public Write {
             id = Objects.requireNonNullElse(id, "");
+            unreadable = Objects.requireNonNullElse(unreadable, Set.of());
+        }
+
+        public Write(WriteRequest request, String id, ActorRef<Reply> replyTo) {
+            this(request, id, Set.of(), replyTo);
         }
     }
 

@@ -244,7 +244,7 @@ final class ObjectEntity extends EventSourcedBehaviorWithEnforcedReplies<ObjectC
         if (outage != null) { // a restart for each of many writes would keep reads waiting
             return refuse(object, write, EntityFailures.notWritten(entry.key(), outage));
         }
-        ApiException refusal = host.refusal(object, entry);
+        ApiException refusal = host.refusal(write, object, entry);
         if (refusal != null) {
             return refuse(object, write, refusal);
         }

@@ -188,7 +188,8 @@ public final class ObjectSharding implements ObjectClient {
 
     /** @param request null for a read */
     private CompletionStage<Reply> ask(ResourceKey key, Instant deadline, @Nullable WriteRequest request) {
-        RequestStart start = RequestStart.now(cluster, revision.getAsLong());
+        RequestStart start =
+                RequestStart.now(cluster, revision.getAsLong(), host.journal().unreadable());
         try {
             return new EntityRequest(
                             system, region(key), key, request, start, host.lease(), host.executed(), deadline, clock)

@@ -1,5 +1,6 @@
 package dev.troupe.resource;
 
+import dev.troupe.api.ResourceKey;
 import dev.troupe.resource.ObjectCommand.Reply;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,11 +18,12 @@ import org.apache.pekko.cluster.UniqueAddress;
  *
  * @param revision the write, if it is stored, has a higher one
  * @param nodeLost whether a node may have been lost since then
+ * @param unreadable the objects that this node could not read
  */
-record RequestStart(long revision, BooleanSupplier nodeLost) {
-    static RequestStart now(Cluster cluster, long revision) {
+record RequestStart(long revision, BooleanSupplier nodeLost, Set<ResourceKey> unreadable) {
+    static RequestStart now(Cluster cluster, long revision, Set<ResourceKey> unreadable) {
         ClusterEvent.CurrentClusterState before = cluster.state();
-        return new RequestStart(revision, () -> isAnyLost(before, cluster.state()));
+        return new RequestStart(revision, () -> isAnyLost(before, cluster.state()), Set.copyOf(unreadable));
     }
 
     private static boolean isAnyLost(ClusterEvent.CurrentClusterState before, ClusterEvent.CurrentClusterState now) {

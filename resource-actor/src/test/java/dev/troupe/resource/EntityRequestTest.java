@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -58,7 +59,7 @@ class EntityRequestTest {
                         region.ref(),
                         KEY,
                         request,
-                        new RequestStart(10, () -> nodeLost),
+                        new RequestStart(10, () -> nodeLost, Set.of()),
                         () -> leased,
                         executed,
                         now.plus(limit),

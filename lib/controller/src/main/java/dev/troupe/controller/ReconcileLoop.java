@@ -8,11 +8,15 @@ import dev.troupe.protocol.controller.Controller.SelfChanged;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.log.FailureLog;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.simulation.SimulatedClock;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.protocol.time.DurationLimits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -175,7 +179,9 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
         if (!synced) {
             return HealthQuery.LOADING;
         }
-        Optional<String> unfinished = finished ? Optional.empty() : reconciler.unfinished();
+        // Waiting would not bring such an object back, and the node must be ready for the repair.
+        boolean lacksOwnState = context.feed().unreadable().stream().anyMatch(TroupeState::contains);
+        Optional<String> unfinished = finished || lacksOwnState ? Optional.empty() : reconciler.unfinished();
         finished = unfinished.isEmpty();
         return unfinished;
     }
@@ -318,7 +324,7 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
 
     private CompletionStage<ReconcileResult> reconcile(K key) {
         try {
-            for (StoredObject object : unreadable.values()) {
+            for (StoredObject object : unreadableObjects()) {
                 if (reconciler.dependsOn(key, object)) {
                     throw new IllegalStateException("it waits until " + object.key() + " can be read");
                 }
@@ -343,6 +349,13 @@ public final class ReconcileLoop<K> extends AbstractBehavior<ReconcileLoop.Messa
             report(key, failure);
         }
         return ReconcileResult.FAILED;
+    }
+
+    /** Those that the reconciler has failed on, and placeholders for those that the feed could not decode. */
+    private List<StoredObject> unreadableObjects() {
+        List<StoredObject> all = new ArrayList<>(unreadable.values());
+        context.feed().unreadable().forEach(key -> all.add(UnreadableObjects.placeholder(key)));
+        return all;
     }
 
     /** Called on any thread. */

@@ -45,7 +45,7 @@ public interface Reconciler<K> {
     CompletionStage<ReconcileResult> reconcile(K key);
 
     /**
-     * Returns whether the key must wait while {@link #changed} fails for an object. The view lacks that object or has an older
+     * Returns whether the key must wait while {@link #changed} fails for an object, or its row is damaged. The view lacks that object or has an older
      * version, so a key waits if its reconciliation would delete, free or create something because of that.
      */
     default boolean dependsOn(K key, StoredObject unreadable) {

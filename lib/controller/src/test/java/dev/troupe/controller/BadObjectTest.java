@@ -111,6 +111,17 @@ class BadObjectTest {
     }
 
     @Test
+    void aKeyWaitsWhileTheRowOfWhatItDependsOnIsDamaged() {
+        cluster.damage(put("bad", "").key());
+        put("good", "");
+        actors.spawn(ReconcileLoop.create(context, new Maps()));
+
+        awaitWarningOf("bad");
+        await().until(() -> served.contains("good"));
+        assertThat(served).doesNotContain("bad");
+    }
+
+    @Test
     void retriesDoNotRunALoopAgain() {
         put("bad", "loop");
         actors.spawn(ReconcileLoop.create(context, new Maps()));

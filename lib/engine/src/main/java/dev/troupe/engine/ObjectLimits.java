@@ -81,10 +81,9 @@ final class ObjectLimits {
     private static void requireSize(String unit, int size, int before, int limit, String subresource) {
         int reserve = (int) (limit * STATUS_RESERVE);
         boolean isSubresource = !subresource.isEmpty();
-        if (isSubresource && before > limit + reserve) {
-            return; // a large object of an earlier release needs its status too
-        }
-        int allowed = isSubresource ? limit + reserve : limit;
+        // A large object of an earlier release needs its status too.
+        int withStatus = before > limit + 2 * reserve ? 2 * limit : limit + reserve;
+        int allowed = isSubresource ? withStatus : limit;
         if (size > Math.max(allowed, before)) {
             throw ApiException.tooLarge("the object would have " + size + " " + unit
                     + " with its defaults and managedFields, and the limit is " + allowed);

@@ -88,6 +88,21 @@ class ObjectLimitsTest {
     }
 
     @Test
+    void aDeletionDoesNotFreeTheStatusFromItsLimit() {
+        StoredObject small = create(DEPLOYMENT, deployment("A", "1"));
+        String status = "{\"status\":{\"conditions\":[{\"type\":\"A\",\"status\":\"True\",\"message\":\"%s\"}]}}";
+        int room = LIMIT_BYTES
+                + LIMIT_BYTES / 10
+                - patch(small, "status", status.formatted("x")).body().length;
+        StoredObject full = patch(small, "status", status.formatted("x".repeat(room)));
+        StoredObject leaving =
+                committed(decide(full, new WriteRequest.Delete(DEPLOYMENT, null, "Foreground", "", "", OPTIONS)), 3);
+
+        assertRefused(
+                () -> patch(leaving, "status", status.formatted("x".repeat(room + 500))), 413, "RequestEntityTooLarge");
+    }
+
+    @Test
     void judgesWhatAWebhookHasAdded() {
         StoredObject current = create(DEPLOYMENT, deployment("A", "1"));
         ObjectNode mutated = current.tree();

@@ -91,7 +91,10 @@ final class ErasedSecrets {
                 connection,
                 ERASED,
                 row -> new Erased(
-                        EntryCodec.decodeChange(row.getBytes("event_payload"), EntryCodec.ERASED)
+                        SalvagedEntries.change(
+                                        row.getString("persistence_id"),
+                                        row.getBytes("event_payload"),
+                                        EntryCodec.ERASED)
                                 .object(),
                         row.getLong("sequence_number")));
     }

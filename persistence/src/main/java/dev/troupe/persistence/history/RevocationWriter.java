@@ -17,10 +17,12 @@ import dev.troupe.protocol.journal.DomainEvent;
 import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.ObjectEvent;
+import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.OwnTrustBundles;
 import dev.troupe.protocol.object.RevokedAccess;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.object.UserInfo;
 import java.sql.Array;
 import java.sql.Connection;
@@ -59,8 +61,8 @@ final class RevocationWriter {
         }
 
         /** Not for encrypted rows. */
-        StoredObject object() {
-            return EntryCodec.decodeChange(payload, manifest).object();
+        StoredObject object(ResourceKey key) {
+            return SalvagedEntries.change(key.path(), payload, manifest).object();
         }
     }
 
@@ -112,7 +114,10 @@ final class RevocationWriter {
     private void revokeCertificates(Revocations known) throws SQLException {
         ResourceKey key = TroupeState.REVOKED_CERTIFICATES;
         LastRow last = last(key);
-        ObjectNode before = last.exists() ? last.object().tree() : empty(key, "ConfigMap");
+        if (last.exists() && UnreadableObjects.isPlaceholder(last.object(key))) {
+            return; // the cluster refuses its users' certificates, and a list that lacks revocations would end that
+        }
+        ObjectNode before = last.exists() ? last.object(key).tree() : empty(key, "ConfigMap");
         ObjectNode missing = known.missingIn(before.path("data"));
         if (missing.isEmpty()) {
             return;
@@ -143,7 +148,7 @@ final class RevocationWriter {
             return;
         }
         boolean secret = key.resource().equals(Resources.SECRETS);
-        StoredObject object = secret ? StoredObject.of(key, empty(key, "Secret")) : last.object();
+        StoredObject object = secret ? StoredObject.of(key, empty(key, "Secret")) : last.object(key);
         append(
                 last,
                 secret ? EntryCodec.ERASED : EntryCodec.VERSION,
@@ -190,7 +195,7 @@ final class RevocationWriter {
     private void releaseDependents() throws SQLException {
         Set<String> uids = new HashSet<>();
         for (ResourceKey secret : absent) {
-            uids.add(last(secret).object().header().uid());
+            uids.add(last(secret).object(secret).header().uid());
         }
         Array namespaces = connection.createArrayOf(
                 "text", absent.stream().map(ResourceKey::namespace).toArray());
@@ -221,7 +226,7 @@ final class RevocationWriter {
     private JournalEntry decrypted(ResourceKey key, LastRow last) throws SQLException {
         RowCipher.Stored row =
                 cipher.decrypt(key.path(), last.ownNumber(), new RowCipher.Stored(last.manifest(), last.payload()));
-        return EntryCodec.decode(row.payload(), row.manifest());
+        return SalvagedEntries.entry(key.path(), row.payload(), row.manifest());
     }
 
     private ObjectNode empty(ResourceKey key, String kind) {

@@ -12,10 +12,10 @@ import dev.troupe.api.Timestamps;
 import dev.troupe.persistence.encryption.RowCipher;
 import dev.troupe.persistence.journal.JournalReader;
 import dev.troupe.protocol.join.CaRotationKeys;
-import dev.troupe.protocol.journal.EntryCodec;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.journal.SalvagedEntries;
 import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,7 +117,7 @@ final class Revocations {
                 state.add(row);
                 String id = Json.text(row, "id");
                 if (id.equals(LIST)) {
-                    list = EntryCodec.decode(BackupReader.payload(row), Json.text(row, "manifest"));
+                    list = newest(list, BackupReader.payload(row), Json.text(row, "manifest"));
                 } else if (id.equals(ROTATION) || id.startsWith(RowCipher.SECRETS)) {
                     addIfDeletion(
                             id, row.path("ordering").asLong(), Json.text(row, "manifest"), BackupReader.payload(row));
@@ -138,7 +138,7 @@ final class Revocations {
             try (ResultSet row = query.executeQuery()) {
                 while (row.next()) {
                     if (row.getString(2).equals(LIST)) {
-                        list = EntryCodec.decode(row.getBytes(4), row.getString(3));
+                        list = newest(list, row.getBytes(4), row.getString(3));
                     } else {
                         addIfDeletion(row.getString(2), row.getLong(1), row.getString(3), row.getBytes(4));
                     }
@@ -196,6 +196,12 @@ final class Revocations {
     }
 
     /** The values begin with their time, so the greater text is the later revocation. */
+    /** The list in the next row, or the one before it if that row is damaged. */
+    private static @Nullable JournalEntry newest(@Nullable JournalEntry before, byte[] payload, String manifest) {
+        JournalEntry next = SalvagedEntries.entry(LIST, payload, manifest);
+        return UnreadableObjects.isPlaceholder(next.object()) ? before : next;
+    }
+
     private void add(@Nullable JournalEntry list) {
         if (list == null || !list.exists()) {
             return;

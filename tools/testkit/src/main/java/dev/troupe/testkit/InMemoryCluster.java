@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +53,7 @@ public final class InMemoryCluster implements ObjectClient, ChangeFeed {
 
     private final LaggingFeed feed = new LaggingFeed(committed);
     private final Map<String, ResourceStrategy> strategies = new ConcurrentHashMap<>(STRATEGIES);
+    private final Set<ResourceKey> unreadable = ConcurrentHashMap.newKeySet();
     private final AtomicLong uids = new AtomicLong();
     private final MemoryEntities entities;
     private final InstantSource clock;
@@ -283,6 +285,16 @@ public final class InMemoryCluster implements ObjectClient, ChangeFeed {
     @Override
     public Optional<StoredObject> find(ResourceKey key) {
         return feed.find(key);
+    }
+
+    /** Lets the feed say that the row of an object cannot be decoded. */
+    public void damage(ResourceKey key) {
+        unreadable.add(key);
+    }
+
+    @Override
+    public Set<ResourceKey> unreadable() {
+        return unreadable;
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.troupe.pki.Identity;
 import dev.troupe.pki.Pki;
 import dev.troupe.pki.Revocation;
 import dev.troupe.pki.RevocationList;
+import dev.troupe.protocol.object.TroupeState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -60,6 +61,20 @@ final class RevokedCertificateTest {
 
     private Identity administrator(String name, Instant issued) {
         return server.pki.authority().client(name, List.of(Pki.MASTERS), issued);
+    }
+
+    @Test
+    void onlyAdministratorsGetInWhileTheListCannotBeRead() throws Exception {
+        Identity user = server.pki.authority().client("carol", List.of(), Instant.now());
+        try (HttpClient carol = client(user, HttpClient.Version.HTTP_1_1);
+                HttpClient bob = client(administrator("bob", Instant.now()), HttpClient.Version.HTTP_1_1)) {
+            assertThat(status(carol)).isEqualTo(403);
+
+            server.cluster.damage(TroupeState.REVOKED_CERTIFICATES);
+
+            assertThat(status(carol)).isEqualTo(401);
+            assertThat(status(bob)).isEqualTo(200);
+        }
     }
 
     @Test

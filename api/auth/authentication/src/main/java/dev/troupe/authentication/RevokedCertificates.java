@@ -4,6 +4,7 @@ import dev.troupe.pki.ClientCertificates;
 import dev.troupe.pki.RevocationList;
 import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
+import dev.troupe.protocol.object.UserInfo;
 import io.vertx.core.http.HttpConnection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,10 +23,12 @@ public final class RevokedCertificates {
 
     private final Map<HttpConnection, ClientCertificates.Certified> connections =
             Collections.synchronizedMap(new WeakHashMap<>());
+    private final ChangeFeed feed;
     private volatile RevocationList list;
 
     /** Reads the existing list and subscribes to changes. */
     public RevokedCertificates(ChangeFeed feed) {
+        this.feed = feed;
         ChangeFeed.Listing existing = feed.list(RevocationList.filter());
         list = RevocationList.of(existing.objects().stream().findFirst());
         feed.subscribe(RevocationList.filter(), existing.revision(), this::changed);
@@ -52,7 +55,14 @@ public final class RevokedCertificates {
     }
 
     boolean contains(ClientCertificates.Certified certified) {
-        return list.contains(certified.certificate(), certified.caller().user());
+        UserInfo caller = certified.caller();
+        return list.contains(certified.certificate(), caller.user())
+                || (feed.unreadable().contains(RevocationList.KEY) && !isNeededForRepair(caller));
+    }
+
+    /** While the list cannot be read, any certificate may be revoked. Only administrators and the cluster's own parts go on. */
+    private static boolean isNeededForRepair(UserInfo caller) {
+        return caller.groups().contains(UserInfo.MASTERS) || caller.user().startsWith("system:");
     }
 
     /** Closes the connection when its certificate is revoked. */

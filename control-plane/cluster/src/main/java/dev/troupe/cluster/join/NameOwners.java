@@ -95,6 +95,7 @@ final class NameOwners {
                             request.certificateRequest(), request.signature(), shown.getPublicKey());
             return hasKey
                     && NodeIdentity.isOfNode(shown, request.name(), authority.get(), clock.instant())
+                    && !feed.unreadable().contains(RevocationList.KEY)
                     && !RevocationList.of(feed.find(RevocationList.KEY)).contains(shown);
         } catch (IllegalArgumentException e) {
             throw ApiException.badRequest("the node's certificate: " + Failures.text(e));

@@ -2,6 +2,7 @@ package dev.troupe.protocol.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
+import dev.troupe.api.Failures;
 import dev.troupe.api.Json;
 import dev.troupe.api.KindDefinition;
 import dev.troupe.api.Kinds;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnreadableObjects {
     private static final String UID = "unreadable";
+    private static final String REASON = "StorageReadError";
     private static final int INTERNAL_ERROR = 500;
 
     private UnreadableObjects() {}
@@ -46,13 +48,21 @@ public final class UnreadableObjects {
 
     /** The answer to a request that needs the object. Its reason is that of Kubernetes. */
     public static ApiException refusal(ResourceKey key) {
-        return new ApiException(INTERNAL_ERROR, "StorageReadError", problem(key), "", "", "", List.of(), 0);
+        return new ApiException(INTERNAL_ERROR, REASON, problem(key), "", "", "", List.of(), 0);
+    }
+
+    /** Whether a request has failed with a {@link #refusal}. */
+    public static boolean isRefusal(Throwable failure) {
+        return Failures.cause(failure) instanceof ApiException refusal
+                && refusal.reason().equals(REASON);
     }
 
     /** For messages. */
     public static String problem(ResourceKey key) {
         String namespace = key.namespace().isEmpty() ? "" : " in the namespace " + key.namespace();
-        return key.resource() + '/' + key.name() + namespace
-                + " is stored, but cannot be read. An administrator can delete it with kubectl";
+        String remedy = TroupeState.contains(key)
+                ? "It has Troupe's own keys or revocations, so restore a backup rather than delete it"
+                : "An administrator can delete it with kubectl";
+        return key.resource() + '/' + key.name() + namespace + " is stored, but cannot be read. " + remedy;
     }
 }

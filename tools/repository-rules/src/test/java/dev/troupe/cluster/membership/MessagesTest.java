@@ -86,6 +86,18 @@ class MessagesTest {
         assertThat(serialization.serialize(message).get()).hasSizeGreaterThan(60_000);
     }
 
+    @Test
+    void aWriteCarriesWhatItsSenderCannotRead() throws IOException {
+        ObjectNode write = sampleCreate();
+        write.putArray("unreadable").add(write.at("/request/key"));
+
+        Object message = read(CBOR.writeValueAsBytes(write), "object-write");
+
+        assertThat(JSON.readTree(
+                        CBOR.readTree(serialization.serialize(message).get()).toString()))
+                .isEqualTo(write);
+    }
+
     private static ObjectNode sampleCreate() throws IOException {
         return (ObjectNode) samples("object-write-1.json")
                 .valueStream()
