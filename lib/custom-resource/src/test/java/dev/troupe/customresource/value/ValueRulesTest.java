@@ -138,7 +138,7 @@ class ValueRulesTest {
     }
 
     @Test
-    void reportsEachOfManyErrors() {
+    void reportsTheFirstOfVeryManyErrors() {
         ObjectNode object = Json.object();
         ArrayNode list = object.putArray("list");
         for (int i = 0; i < 50_000; i++) {
@@ -146,6 +146,6 @@ class ValueRulesTest {
         }
         assertThat(version("{type: object, properties: {list: {type: array, items: {type: string}}}}")
                         .create(object))
-                .hasSize(50_000);
+                .hasSizeBetween(500, 1000);
     }
 }
