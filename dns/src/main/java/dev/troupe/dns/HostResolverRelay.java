@@ -8,10 +8,14 @@ import dev.troupe.protocol.log.FailureLog;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
 import java.net.SocketException;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -90,20 +94,25 @@ public final class HostResolverRelay {
         try {
             open(server);
             listening.add(server);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             FAILURES.warn("relay queries to the host's DNS server", server, e);
         }
     }
 
     /** A node and its stand-in have the ports together while one takes over from the other. */
     private void open(String server) throws IOException {
-        ServerSocketChannel connections = ServerSocketChannel.open();
-        DatagramSocket datagrams = new DatagramSocket(null);
+        InetSocketAddress address = address(server);
+        // UpstreamServers looks among the IPv4 sockets for systemd-resolved, and Java's default is an IPv6 socket.
+        ProtocolFamily family = address.getAddress() instanceof Inet4Address
+                ? StandardProtocolFamily.INET
+                : StandardProtocolFamily.INET6;
+        DatagramSocket datagrams = DatagramChannel.open(family).socket();
+        ServerSocketChannel connections = ServerSocketChannel.open(family);
         try {
-            connections.setOption(StandardSocketOptions.SO_REUSEPORT, true).bind(address(server));
+            connections.setOption(StandardSocketOptions.SO_REUSEPORT, true).bind(address);
             datagrams.setReuseAddress(true);
-            datagrams.bind(address(server));
-        } catch (IOException | IllegalArgumentException e) {
+            datagrams.bind(address);
+        } catch (IOException e) {
             connections.close();
             datagrams.close();
             throw e;

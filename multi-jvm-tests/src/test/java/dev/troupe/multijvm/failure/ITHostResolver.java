@@ -56,9 +56,11 @@ class ITHostResolver {
             host.run("troupe up --dir cluster\n" + PODS);
             allResolve(host, STUB);
             eventually(host, WEBHOOK + "cat queries-127.0.0.53", "hook.vpn.test is " + STUB);
-            assertThat(host.run("node ss -Hlntu sport = :53 | awk '{ print $5 }' | sort -u"))
+            assertThat(
+                            host.run(
+                                    "node ss -Hlntu sport = :53 | grep -oE '[^ ]+:53 ' | sed -E 's/\\[::ffff:|[] ]//g' | sort -u"))
                     .as("no address that other machines can reach")
-                    .matches("(?:(?:10\\.96\\.0\\.10|127\\.0\\.0\\.5[34]):53\n)+");
+                    .isEqualTo("10.96.0.10:53\n127.0.0.53:53\n127.0.0.54:53\n");
 
             // Since version 250, systemd-resolved has a second address, which the cluster's DNS prefers.
             host.run("serve 127.0.0.54 53 192.0.2.104");
