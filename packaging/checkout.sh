@@ -84,7 +84,7 @@ is_built() {
   [ "${TROUPE_BUILD:-}" != no ] || return 0
   [ -f "$built" ] || return 1
   # Each command waits for this search, so it skips the tests, and compares the names of only the newer files.
-  [ -z "$(LC_ALL=C find "$root" -type d \( -name target -o -name .git -o -name node_modules -o -name test -path '*/src/test' \) -prune \
+  [ -z "$(LC_ALL=C find "$root" -type d \( -name target -o -name .git -o -name .troupe -o -name node_modules -o -name test -path '*/src/test' \) -prune \
     -o -type f -newer "$built" -a \( -name '*.java' -o -name pom.xml -o -path '*/src/main/*' \) -print -quit)" ]
 }
 
