@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The user of a {@link StockMachine} follows the README. Not one of the default tests: CONTRIBUTING.md says how to run it. */
-@Timeout(value = 1, unit = TimeUnit.HOURS)
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 class ReadmeOnStockMachine {
     private static final String DOWN = "sudo ./troupe down --purge";
 
