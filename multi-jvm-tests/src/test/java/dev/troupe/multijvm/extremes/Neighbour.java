@@ -50,9 +50,12 @@ final class Neighbour {
         Kubectl kubectl = cluster.kubectl();
         kubectl.apply(MANIFEST.formatted(version));
         kubectl.run("rollout", "status", "deployment/web", "--timeout=90s");
+        String clusterIp = kubectl.run("get", "service", version, "-o", "jsonpath={.spec.clusterIP}");
+        String script = "nslookup -type=a %1$s.default.svc.cluster.local | grep -q ' %2$s$' && wget -qO- %2$s"
+                .formatted(version, clusterIp);
         SeveralNodes.awaitTrue(
-                "a pod reaches the Service by its name",
-                () -> kubectl.attempt("", "exec", "service/" + version, "--", "wget", "-qO-", "-T5", version)
+                "a pod resolves the Service's name, and reaches its address",
+                () -> kubectl.attempt("", "exec", "service/" + version, "--", "sh", "-c", script)
                         .out()
                         .contains("Welcome"));
         for (String address : cluster.nodes().nodeAddresses()) {

@@ -61,7 +61,11 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                 "/troupe/logs?" + namespace,
                 ApiPaths.collection("metrics.k8s.io/v1beta1", "pods", round.namespace())));
         for (Created object : round.created()) {
-            String about = "?object=" + object.kind().qualifiedName() + '/' + ApiPaths.encode(object.name())
+            // The history knows the Events of both groups by one name.
+            String resource = object.kind().kind().equals("Event")
+                    ? "events"
+                    : object.kind().qualifiedName();
+            String about = "?object=" + resource + '/' + ApiPaths.encode(object.name())
                     + (object.kind().namespaced() ? '&' + namespace : "");
             List.of("why", "blame", "events").forEach(route -> paths.add("/troupe/" + route + about));
         }
@@ -82,7 +86,9 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
 
     private void kubectl(String... arguments) {
         Kubectl.Result result = cluster.kubectl().attempt("", arguments);
-        if (result.exitCode() != 0) {
+        // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it
+        // asks.
+        if (result.exitCode() != 0 && !result.err().endsWith("yaml: control characters are not allowed\n")) {
             findings.add("kubectl " + String.join(" ", arguments).replace(allKinds(), "KINDS") + ": " + result.err());
         }
     }
@@ -96,7 +102,14 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
         round.created().stream()
                 .filter(object -> object.kind().kind().equals("Deployment"))
                 .forEach(object -> troupe("why", "deployment/" + object.name(), "-n", round.namespace()));
-        troupe("record", recording, "--since", "24h");
+        findings.check("troupe record", () -> {
+            CommandLineOfTroupe.Said said = cluster.troupe().attempt("record", recording, "--since", "24h");
+            String all = said.out() + said.err();
+            assertThat(all).contains("Recorded all namespaces");
+            assertThat(all.lines().filter(line -> line.startsWith("  - ")))
+                    .as("only the logs and the usage of generated Nodes are missing")
+                    .allMatch(line -> line.contains(" on node " + ObjectTrial.NAME_PREFIX));
+        });
         findings.check("troupe open", () -> {
             String listed = cluster.troupe()
                     .runWithoutCluster(
