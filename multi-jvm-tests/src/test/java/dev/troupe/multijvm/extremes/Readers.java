@@ -1,5 +1,7 @@
 package dev.troupe.multijvm.extremes;
 
+import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +10,6 @@ import dev.troupe.api.codec.ProtobufEncoder;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
-import dev.troupe.multijvm.Kubectl;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.extremes.ObjectTrial.Created;
 import java.io.IOException;
@@ -35,8 +36,8 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
             }
         }
         readAsWebPage(round);
-        kubectl("get", allKinds(), "-n", namespace, "-o", "wide");
-        kubectl("get", allKinds(), "-n", namespace, "-o", "yaml");
+        kubectlGet(namespace, "wide");
+        kubectlGet(namespace, "yaml");
         findings.check(namespace + ": troupe status", () -> {
             // A generated Node is not Ready, so the exit code says nothing.
             CommandLineOfTroupe.Said said = cluster.troupe().attempt("status");
@@ -84,13 +85,17 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
         });
     }
 
-    private void kubectl(String... arguments) {
-        Kubectl.Result result = cluster.kubectl().attempt("", arguments);
-        // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it
-        // asks.
-        if (result.exitCode() != 0 && !result.err().endsWith("yaml: control characters are not allowed\n")) {
-            findings.add("kubectl " + String.join(" ", arguments).replace(allKinds(), "KINDS") + ": " + result.err());
-        }
+    /** The output is discarded, because each row of a table is as wide as its longest cell. */
+    private void kubectlGet(String namespace, String format) {
+        findings.check("kubectl get of all kinds -n " + namespace + " -o " + format, () -> {
+            Process kubectl = cluster.kubectl().start("get", allKinds(), "-n", namespace, "-o", format, "--request-timeout=1m");
+            kubectl.getInputStream().transferTo(OutputStream.nullOutputStream());
+            String errors = new String(kubectl.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+            // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it asks.
+            if (kubectl.waitFor() != 0 && !errors.endsWith("yaml: control characters are not allowed\n")) {
+                throw new AssertionError(errors);
+            }
+        });
     }
 
     /** The commands of the history, which also read the objects of earlier seeds. */
@@ -113,8 +118,8 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
         findings.check("troupe open", () -> {
             String listed = cluster.troupe()
                     .runWithoutCluster(
-                            "open", recording, "--", cluster.kubectl().program().toString(), "get", allKinds(), "-A");
-            assertThat(listed.contains(round.namespace()))
+                            "open", recording, "--", cluster.kubectl().program().toString(), "get", allKinds(), "-Aoname");
+            assertThat(listed.contains("namespace/" + round.namespace()))
                     .as("the recording has the namespace")
                     .isTrue();
         });
