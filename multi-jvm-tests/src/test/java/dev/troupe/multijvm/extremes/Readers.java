@@ -76,6 +76,9 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
     private void get(Api api, String path, String accept) {
         findings.check("GET " + path + " as " + accept, () -> {
             Api.Answer answer = api.get(path, accept);
+            if (path.startsWith("/troupe/blame") && answer.code() == 413) {
+                return; // it has a limit of lines
+            }
             // The routes of the history report a later failure in their last line.
             if (answer.code() != 200 || answer.body().contains("\n{\"error\":")) {
                 String body = answer.body();
