@@ -133,7 +133,7 @@
   spec:
     replicas: 1
     size: 1
-    ratio: 1
+    ratio: 0.5
     weight: 1
     since: "2026-01-01T00:00:00Z"
     title: a
@@ -145,7 +145,7 @@
 # What is not stored.
 - {kind: Scale, spec: {replicas: 1}}
 - {kind: Eviction, deleteOptions: {gracePeriodSeconds: 1}}
-- {kind: Binding, metadata: {name: none}, target: {kind: Node, name: none}}
+- {kind: Binding, metadata: {name: unbound}, target: {kind: Node, name: none}}
 - {kind: TokenRequest, spec: {audiences: [a], expirationSeconds: 600}}
 - {kind: TokenReview, spec: {token: a, audiences: [a]}}
 - {kind: SelfSubjectReview}

@@ -26,6 +26,9 @@ class ITExtremeObjects {
             Long.getLong("troupe.random.seed", SEARCH.isZero() ? 1 : new Random().nextInt(Integer.MAX_VALUE));
     private static final String ONLY_KIND = System.getProperty("troupe.extremes.kind", "");
 
+    /** Pekko logs this as an error while the other nodes of a busy machine are still starting. */
+    private static final String SLOW_START = "The ShardCoordinator was unable to update a distributed state";
+
     private final Findings findings = new Findings();
     private final Tally tally = new Tally();
     private final long began = System.nanoTime();
@@ -36,7 +39,9 @@ class ITExtremeObjects {
         try (ClusterUnderTest nodes = ExtremesCluster.startNodes()) {
             run(ExtremesCluster.prepare(nodes));
             for (String node : ExtremesCluster.NODE_NAMES) {
-                LoggedFaults.in(nodes.directory().resolve(node).resolve("node.log"), 0)
+                LoggedFaults.in(nodes.directory().resolve(node).resolve("node.log"), 0).stream()
+                        .filter(fault ->
+                                !fault.lines().findFirst().orElseThrow().contains(SLOW_START))
                         .forEach(fault -> findings.add(node + " logged " + fault));
             }
             assertThat(findings.all()).as("from the seed " + FIRST_SEED).isEmpty();

@@ -1,7 +1,5 @@
 package dev.troupe.multijvm.extremes;
 
-import java.nio.charset.StandardCharsets;
-import java.io.OutputStream;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +11,8 @@ import dev.troupe.multijvm.CommandLineOfTroupe;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.extremes.ObjectTrial.Created;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,10 +91,12 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
     /** The output is discarded, because each row of a table is as wide as its longest cell. */
     private void kubectlGet(String namespace, String format) {
         findings.check("kubectl get of all kinds -n " + namespace + " -o " + format, () -> {
-            Process kubectl = cluster.kubectl().start("get", allKinds(), "-n", namespace, "-o", format, "--request-timeout=1m");
+            Process kubectl =
+                    cluster.kubectl().start("get", allKinds(), "-n", namespace, "-o", format, "--request-timeout=1m");
             kubectl.getInputStream().transferTo(OutputStream.nullOutputStream());
             String errors = new String(kubectl.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-            // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it asks.
+            // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it
+            // asks.
             if (kubectl.waitFor() != 0 && !errors.endsWith("yaml: control characters are not allowed\n")) {
                 throw new AssertionError(errors);
             }
@@ -121,7 +123,13 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
         findings.check("troupe open", () -> {
             String listed = cluster.troupe()
                     .runWithoutCluster(
-                            "open", recording, "--", cluster.kubectl().program().toString(), "get", allKinds(), "-Aoname");
+                            "open",
+                            recording,
+                            "--",
+                            cluster.kubectl().program().toString(),
+                            "get",
+                            allKinds(),
+                            "-Aoname");
             assertThat(listed.contains("namespace/" + round.namespace()))
                     .as("the recording has the namespace")
                     .isTrue();

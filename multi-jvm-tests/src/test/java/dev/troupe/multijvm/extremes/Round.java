@@ -42,6 +42,10 @@ final class Round {
             subjects: [{kind: User, name: tenant}]
             """;
 
+    /** For the Bindings. */
+    private static final String UNBOUND_POD = """
+            {"metadata":{"name":"unbound"},"spec":{"schedulerName":"none","containers":[{"name":"a","image":"a.invalid/a"}]}}""";
+
     private final ExtremesCluster cluster;
     private final long seed;
     private final Queue<Created> created = new ConcurrentLinkedQueue<>();
@@ -62,7 +66,7 @@ final class Round {
     /** Each control node gets the requests of one client. */
     void send(List<ServedKind> kinds, BaseObjects bases, Tally tally, Findings findings) {
         cluster.kubectl().apply(NAMESPACE.formatted(namespace()));
-        SeveralNodes.read(cluster.tenant(), ApiPaths.object("serviceaccounts", namespace(), "default"));
+        SeveralNodes.create(cluster.tenant(), ApiPaths.collection("pods", namespace()), UNBOUND_POD);
         List<ServedKind> ordered = new ArrayList<>(kinds);
         Collections.shuffle(ordered, new Random(seed));
         // A pod comes first, before workloads can use up the quota.
