@@ -42,7 +42,7 @@ class ITVolumeLocks {
         restic = new Restic(place, VolumeRepository.DIRECTORY, BackupKey.random(), Optional.empty());
         volumes = new VolumeRepository(place.open(), restic);
         Files.createFile(directory.resolve("empty"));
-        volumes.create(ManualClock.START);
+        volumes.create();
         backUp(1);
         backUp(2);
         first = volumes.list().getFirst();
