@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Sends the requests of one object to one control node, and reports each response that is neither a success nor a clear refusal.
@@ -58,17 +58,14 @@ record Sender(Api user, Api administrator, Findings findings, String origin) {
     }
 
     private static Api.Answer sendWhenAdmitted(Api api, String method, String path, Body body) {
-        AtomicReference<Api.Answer> last =
-                new AtomicReference<>(api.send(method, path, body.contentType(), body.bytes()));
-        if (isThrottled(last.get())) {
-            await().atMost(SeveralNodes.TIMEOUT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .until(() -> {
-                        last.set(api.send(method, path, body.contentType(), body.bytes()));
-                        return !isThrottled(last.get());
-                    });
+        Supplier<Api.Answer> request = () -> api.send(method, path, body.contentType(), body.bytes());
+        Api.Answer first = request.get();
+        if (!isThrottled(first)) {
+            return first;
         }
-        return last.get();
+        return await().atMost(SeveralNodes.TIMEOUT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(request::get, answer -> !isThrottled(answer));
     }
 
     /** A disruption budget refuses an eviction with the same code. */
