@@ -81,6 +81,10 @@ final class FeedView {
         }
     }
 
+    ObjectMemory memory() {
+        return objects.memory();
+    }
+
     Set<ResourceKey> unreadable() {
         return Collections.unmodifiableSet(unreadable);
     }

@@ -173,6 +173,11 @@ public final class JournalFeed implements ChangeFeed, AutoCloseable {
         view.compacted(revision);
     }
 
+    /** The heap that the objects in this node's view take. */
+    public ObjectMemory memory() {
+        return view.memory();
+    }
+
     /** All objects of all kinds in this node's view. */
     public Listing everything() {
         return view.everything();

@@ -34,6 +34,12 @@ final class ObjectTable {
     private final ObjectGroups byController = new ObjectGroups(object ->
             CONTROLLED.contains(object.key().resource()) ? object.header().controllerUid() : null);
 
+    private final ObjectMemory memory = new ObjectMemory(Runtime.getRuntime().maxMemory());
+
+    ObjectMemory memory() {
+        return memory;
+    }
+
     @Nullable
     StoredObject find(ResourceKey key) {
         ConcurrentSkipListMap<ResourceKey, StoredObject> objects = byResource.get(key.resource());
@@ -50,6 +56,7 @@ final class ObjectTable {
         if (previous == null) {
             FeedMetrics.OBJECTS.labelValues(resource).inc();
         }
+        memory.changed(object.key().namespace(), previous, object);
         byNode.put(object, previous);
         byController.put(object, previous);
         return previous;
@@ -62,6 +69,7 @@ final class ObjectTable {
         StoredObject removed = objects == null ? null : objects.remove(key);
         if (removed != null) {
             FeedMetrics.OBJECTS.labelValues(key.resource()).dec();
+            memory.changed(key.namespace(), removed, null);
             byNode.remove(removed);
             byController.remove(removed);
         }

@@ -2,10 +2,10 @@ package dev.troupe.persistence.plugin;
 
 import dev.troupe.api.ApiException;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.persistence.feed.JournalFeed;
 import dev.troupe.persistence.journal.JournalWriter;
 import dev.troupe.persistence.journal.Recovery;
 import dev.troupe.persistence.journal.WriteThrottle;
-import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.journal.EntityJournal;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
@@ -13,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What entities can ask this node's journal beside Pekko's protocol. */
-public record JournalHints(Recovery recovery, JournalWriter writer, WriteThrottle gate, ChangeFeed feed)
+public record JournalHints(Recovery recovery, JournalWriter writer, WriteThrottle gate, JournalFeed feed)
         implements EntityJournal {
     @Override
     public boolean assumeNew(String path) {
@@ -27,7 +27,8 @@ public record JournalHints(Recovery recovery, JournalWriter writer, WriteThrottl
 
     @Override
     public @Nullable ApiException refusal(@Nullable StoredObject before, JournalEntry entry) {
-        return gate.refusal(before, entry);
+        ApiException noMemory = feed.memory().refusal(before, entry);
+        return noMemory != null ? noMemory : gate.refusal(before, entry);
     }
 
     @Override

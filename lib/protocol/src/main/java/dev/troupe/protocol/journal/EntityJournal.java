@@ -29,7 +29,7 @@ public interface EntityJournal {
 
     /**
      * Returns the error with which the journal refuses an entry for lack of space: 429 if its writer is throttled, 507
-     * if only deletions are accepted. Otherwise it returns null and counts the entry as written.
+     * if the disk or the heap is full. Otherwise it returns null and counts the entry as written.
      *
      * @param before the object that the entry changes; null for a creation
      */
