@@ -81,7 +81,7 @@ final class AbsenceGuard {
             return false;
         }
         String name = missed.name();
-        String prefix = Json.text(created.view().path("metadata"), "generateName");
+        String prefix = created.metadata().generateName();
         prefix = prefix.substring(0, Math.min(prefix.length(), LONGEST_PREFIX));
         if (!prefix.isEmpty() && name.startsWith(prefix) && name.length() == prefix.length() + RANDOM_CHARACTERS) {
             return true;

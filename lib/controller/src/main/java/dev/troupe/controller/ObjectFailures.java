@@ -48,7 +48,11 @@ public final class ObjectFailures {
         if (!object.key().resource().equals(Resources.EVENTS)) {
             String message = component + " cannot " + action + " this object: " + Failures.text(failure);
             String shortened = message.substring(0, Math.min(message.length(), MAX_MESSAGE_CHARS));
-            events.record(object, "", "Warning", REASON, shortened, component);
+            try {
+                events.record(object, "", "Warning", REASON, shortened, component);
+            } catch (RuntimeException e) {
+                log.warn("record an event about", object.key(), e); // the recorder reads the same object
+            }
         }
     }
 }

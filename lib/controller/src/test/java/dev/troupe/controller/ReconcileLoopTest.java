@@ -137,7 +137,10 @@ class ReconcileLoopTest {
             await().untilAsserted(() -> assertThat(copies()).containsExactly("stubborn"));
         });
 
-        assertThat(warnings).containsExactly("copies: cannot reconcile configmaps/default/stubborn: out of ink");
+        // Other classes use the same logger meanwhile.
+        assertThat(warnings)
+                .filteredOn(warning -> warning.startsWith("copies:"))
+                .containsExactly("copies: cannot reconcile configmaps/default/stubborn: out of ink");
         assertThat(Metrics.value("troupe_failures", "component", copies.name())).isEqualTo(before + 3);
     }
 

@@ -30,6 +30,11 @@ public final class ObjectMetaView {
         return Json.text(tree, "name");
     }
 
+    /** The prefix from which the name was generated, or empty. */
+    public String generateName() {
+        return Json.text(tree, "generateName");
+    }
+
     public String namespace() {
         return Json.text(tree, "namespace");
     }
