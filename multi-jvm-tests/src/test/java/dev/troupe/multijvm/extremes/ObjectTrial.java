@@ -20,7 +20,6 @@ import java.util.Random;
  */
 final class ObjectTrial {
     static final String DRY_RUN = "dry run";
-    static final String NAME_PREFIX = "x";
 
     /** The part of its object that a subresource changes, if that is not the status. */
     private static final Map<String, String> PARTS = Map.of(
@@ -53,7 +52,7 @@ final class ObjectTrial {
         this.random = random;
         this.scalars = new ExtremeScalars(random);
         this.values = new ExtremeValues(random, kind.kind());
-        this.object = bases.of(kind, namespace, NAME_PREFIX + Integer.toHexString(random.nextInt()));
+        this.object = bases.of(kind, namespace, "x" + Integer.toHexString(random.nextInt()));
     }
 
     Optional<Created> run() {

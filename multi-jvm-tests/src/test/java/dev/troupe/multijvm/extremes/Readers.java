@@ -117,8 +117,8 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
             String all = said.out() + said.err();
             assertThat(all).contains("Recorded all namespaces");
             assertThat(all.lines().filter(line -> line.startsWith("  - ")))
-                    .as("only the logs and the usage of generated Nodes are missing")
-                    .allMatch(line -> line.contains(" on node " + ObjectTrial.NAME_PREFIX));
+                    .as("only the logs and the usage of nodes without a machine are missing")
+                    .noneMatch(line -> !line.contains(" on node ") || line.contains(" on node node-"));
         });
         findings.check("troupe open", () -> {
             String listed = cluster.troupe()
