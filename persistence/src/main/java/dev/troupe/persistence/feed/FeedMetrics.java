@@ -32,6 +32,14 @@ final class FeedMetrics {
                 "troupe_unreadable_objects",
                 "Objects whose last row this node cannot decode.",
                 feed -> feed.unreadable().size());
+        gauge(
+                "troupe_objects_heap_bytes",
+                "An estimate of the heap that all objects take on this node.",
+                feed -> feed.memory().totalBytes());
+        gauge(
+                "troupe_objects_heap_limit_bytes",
+                "The value of troupe_objects_heap_bytes above which large namespaces cannot grow.",
+                feed -> feed.memory().sharedBytes());
     }
 
     private FeedMetrics() {}

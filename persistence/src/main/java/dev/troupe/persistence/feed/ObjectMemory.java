@@ -3,10 +3,14 @@ package dev.troupe.persistence.feed;
 import static dev.troupe.protocol.history.SpaceReport.mebibytes;
 
 import dev.troupe.api.ApiException;
+import dev.troupe.persistence.journal.WriteThrottle;
 import dev.troupe.protocol.history.Origin;
 import dev.troupe.protocol.journal.JournalEntry;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.TroupeState;
+import dev.troupe.protocol.object.UserInfo;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,16 +22,33 @@ public final class ObjectMemory {
     /** The key, the header and the places in the indexes. */
     private static final int OVERHEAD_BYTES = 600;
 
-    private static final int LARGE_NAMESPACES = 4;
+    /** G1 gives an array of more than half a region whole regions of its own. */
+    private static final int REGION_BYTES = 1 << 20;
+
+    private static final int SMALL_GROWTH_BYTES = 32 * 1024;
+    private static final Set<String> SYSTEM_NAMESPACES = Set.of("", "kube-system", "kube-public", "kube-node-lease");
 
     private final long sharedBytes;
     private final long maxBytes;
+    private final long largeNamespaceBytes;
+    private final long upkeepBytes;
     private final Map<String, Long> byNamespace = new ConcurrentHashMap<>();
     private volatile long total;
 
     ObjectMemory(long heapBytes) {
         this.sharedBytes = heapBytes / 3;
         this.maxBytes = heapBytes / 2;
+        this.largeNamespaceBytes = heapBytes / 12;
+        this.upkeepBytes = heapBytes / 12;
+    }
+
+    long totalBytes() {
+        return total;
+    }
+
+    /** Above this total, writes are refused. */
+    long sharedBytes() {
+        return sharedBytes;
     }
 
     /** Counts a change of the view; null stands for no object. */
@@ -41,7 +62,12 @@ public final class ObjectMemory {
     }
 
     private static long bytes(@Nullable StoredObject object) {
-        return object == null ? 0 : object.heapBytes() + OVERHEAD_BYTES;
+        if (object == null) {
+            return 0;
+        }
+        int body = object.body().length;
+        long unused = body > REGION_BYTES / 2 ? Math.floorMod(-body, REGION_BYTES) : 0;
+        return object.heapBytes() + unused + OVERHEAD_BYTES;
     }
 
     /**
@@ -55,26 +81,39 @@ public final class ObjectMemory {
         }
         String namespace = entry.key().namespace();
         long own = byNamespace.getOrDefault(namespace, 0L);
-        if (own <= sharedBytes / LARGE_NAMESPACES && total <= maxBytes) {
+        boolean isLarge = own > largeNamespaceBytes;
+        long limit = (isLarge ? sharedBytes : maxBytes) + (isUpkeep(before, entry) ? upkeepBytes : 0);
+        if (total <= limit) {
             return null;
         }
+        String used = "the cluster's objects take " + mebibytes(total) + " of each control node's heap";
+        if (!isLarge) {
+            return ApiException.insufficientStorage(
+                    used + ". An administrator must delete some, or give the nodes a larger heap");
+        }
         String share = namespace.isEmpty() ? "those without a namespace" : "those of the namespace " + namespace;
-        return ApiException.insufficientStorage("the cluster's objects take " + mebibytes(total)
-                + " of each control node's heap, and " + share + " take " + mebibytes(own)
+        return ApiException.insufficientStorage(used + ", and " + share + " take " + mebibytes(own)
                 + ". Delete some, or ask an administrator for a larger heap");
     }
 
-    /** Deletions go on, and so do the changes of Troupe's own parts, and the objects that these need for the cluster itself. */
+    /** Deletions go on, and so do revocations, the changes by Troupe's own parts, and the objects that these create for the cluster itself. */
     private static boolean needsRoom(@Nullable StoredObject before, JournalEntry entry) {
         StoredObject after = entry.object();
-        boolean beginsDeletion = before != null
-                && !before.header().terminating()
-                && after.header().terminating();
-        if (!entry.exists() || beginsDeletion || bytes(after) <= bytes(before)) {
+        if (!entry.exists() || bytes(after) <= bytes(before) || TroupeState.contains(entry.key())) {
             return false;
         }
-        String namespace = entry.key().namespace();
-        boolean isOfCluster = namespace.isEmpty() || namespace.startsWith("kube-");
-        return Origin.of(entry).isPerson() || (before == null && !isOfCluster);
+        boolean isPerson = Origin.of(entry).isPerson();
+        if (before == null) {
+            return isPerson || !SYSTEM_NAMESPACES.contains(entry.key().namespace());
+        }
+        return isPerson && !WriteThrottle.servesDeletion(before, entry, /* person= */ true);
+    }
+
+    /** Running applications need these to heal, and administrators to intervene: a replaced pod, an operator's Lease, a cordon, a quota. */
+    private static boolean isUpkeep(@Nullable StoredObject before, JournalEntry entry) {
+        return bytes(entry.object()) - bytes(before) <= SMALL_GROWTH_BYTES
+                && (before != null
+                        || !Origin.of(entry).isPerson()
+                        || entry.event().by().groups().contains(UserInfo.MASTERS));
     }
 }

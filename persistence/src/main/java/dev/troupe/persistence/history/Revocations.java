@@ -195,13 +195,17 @@ final class Revocations {
         }
     }
 
-    /** The values begin with their time, so the greater text is the later revocation. */
     /** The list in the next row, or the one before it if that row is damaged. */
     private static @Nullable JournalEntry newest(@Nullable JournalEntry before, byte[] payload, String manifest) {
         JournalEntry next = SalvagedEntries.entry(LIST, payload, manifest);
-        return UnreadableObjects.isPlaceholder(next.object()) ? before : next;
+        if (UnreadableObjects.isPlaceholder(next.object())) {
+            LOG.warn("a version of the list of revoked certificates is damaged; repeat recent revocations");
+            return before;
+        }
+        return next;
     }
 
+    /** The values begin with their time, so the greater text is the later revocation. */
     private void add(@Nullable JournalEntry list) {
         if (list == null || !list.exists()) {
             return;

@@ -119,7 +119,8 @@ public final class WriteThrottle {
                 1);
     }
 
-    private static boolean servesDeletion(@Nullable StoredObject before, JournalEntry entry, boolean person) {
+    /** Whether the entry begins or ends a deletion, or brings it further. */
+    public static boolean servesDeletion(@Nullable StoredObject before, JournalEntry entry, boolean person) {
         StoredObject after = entry.object();
         if (before == null || !entry.exists() || !after.header().terminating()) {
             return !entry.exists();
