@@ -8,6 +8,7 @@ import dev.cel.common.ast.CelMutableExpr;
 import dev.cel.common.ast.CelMutableExpr.CelMutableCall;
 import dev.cel.common.ast.CelMutableExpr.CelMutableMap;
 import dev.cel.common.ast.CelMutableExpr.CelMutableStruct;
+import dev.cel.common.navigation.CelNavigableMutableAst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,8 +31,10 @@ final class ObjectLiterals {
     /** @throws ExpressionException if an object has the name of another field's type */
     static CelAbstractSyntaxTree asMaps(CelAbstractSyntaxTree parsed) {
         CelMutableAst tree = CelMutableAst.fromCelAst(parsed);
-        // Larger than all ids of the parser, which numbers the nodes of a text one after another.
-        new ObjectLiterals(parsed.getSource().getDescription().length() + 1_000_000L).convert(tree.expr());
+        // The ids must stay small, because each run of the expression has an array with a place for each.
+        long highestId = CelNavigableMutableAst.fromAst(tree).getRoot().maxId();
+        new ObjectLiterals(highestId + 1).convert(tree.expr());
+
         return tree.toParsedAst();
     }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.management.ThreadMXBean;
 import dev.troupe.api.Json;
 import dev.troupe.expression.Permissions;
+import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +117,18 @@ final class ExpressionCompilerTest {
         assertThatThrownBy(() -> compiler.declare("self", "variables.self")).hasMessageContaining("undefined field");
         CompiledExpression broken = compiler.compile("variables.broken == 1", ResultType.BOOL);
         assertThatThrownBy(() -> broken.evaluate(input)).hasMessageContaining("no such key: nothing");
+    }
+
+    @Test
+    void aSmallObjectNeedsLittleMemoryInEachRun() {
+        CompiledExpression object = ExpressionCompiler.create(false).compile("Object{a: 1 + 2}", ResultType.OBJECT);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        object.evaluate(input());
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        object.evaluate(input());
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000);
     }
 
     @Test
