@@ -5,11 +5,15 @@ import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the expressions in webhook configurations and policies that do not compile. */
 public final class ExpressionRules {
     private static final String EXPRESSION = "expression";
+    /** Each takes some milliseconds to compile, in the request and then on every control node. */
+    private static final int MAX_EXPRESSIONS = 1000;
+
     private final List<FieldError> errors = new ArrayList<>();
 
     private ExpressionRules() {}
@@ -20,6 +24,9 @@ public final class ExpressionRules {
         JsonNode webhooks = next.path("webhooks");
         if (before != null && before.path("webhooks").equals(webhooks)) {
             return List.of();
+        }
+        if (hasTooMany(before, next)) {
+            return tooMany("webhooks");
         }
         for (int i = 0; i < webhooks.size(); i++) {
             JsonNode conditions = webhooks.get(i).path("matchConditions");
@@ -37,6 +44,9 @@ public final class ExpressionRules {
         if (before != null && before.path("spec").equals(spec)) {
             return List.of();
         }
+        if (hasTooMany(before, next)) {
+            return tooMany("spec");
+        }
         ExpressionCompiler compiler =
                 ExpressionCompiler.create(spec.path("paramKind").isObject());
         rules.conditions(compiler, spec.path("matchConditions"), "spec");
@@ -52,6 +62,21 @@ public final class ExpressionRules {
                 ResultType.STRING_OR_NULL);
         rules.mutations(compiler, spec.path("mutations"));
         return rules.errors;
+    }
+
+    /** An object that is stored with more may keep them. */
+    private static boolean hasTooMany(@Nullable JsonNode before, JsonNode next) {
+        return count(next) > Math.max(MAX_EXPRESSIONS, before == null ? 0 : count(before));
+    }
+
+    private static int count(JsonNode object) {
+        return Stream.of(EXPRESSION, "messageExpression", "valueExpression")
+                .mapToInt(field -> object.findValues(field).size())
+                .sum();
+    }
+
+    private static List<FieldError> tooMany(String path) {
+        return List.of(FieldError.forbidden(path, "must have at most " + MAX_EXPRESSIONS + " expressions"));
     }
 
     private void conditions(ExpressionCompiler compiler, JsonNode conditions, String parent) {
