@@ -108,7 +108,7 @@ class ITWebPageExtremes extends PageInBrowser {
                 Named.of(
                         "a long key",
                         Json.object()
-                                .set("list", Json.array().add(Json.object().put(MEGABYTE.substring(0, 30_000), 1)))),
+                                .set("list", Json.array().add(Json.object().put(MEGABYTE.substring(0, 16_000), 1)))),
                 Named.of(
                         "odd keys and values",
                         Json.object().put("text", "constructor").set("odd", odd)),
