@@ -11,6 +11,7 @@ import dev.troupe.testkit.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * A machine as users have it, with cgroup v2, systemd-resolved, AppArmor, Docker, and a user whose sudo asks for a password.
@@ -32,6 +33,10 @@ final class StockMachine implements AutoCloseable {
             ln -s /srv/jdk /opt/jdk; ln -s /srv/kubectl /usr/local/bin/
             chown -R user: /srv/troupe; mount --bind -o X-mount.mkdir /srv/troupe ~user/troupe
             """;
+
+    private static final Pattern NOT_CONNECTED =
+            Pattern.compile("connect timed out|header parser received no bytes|TLS handshake timeout");
+    private static final int REPEATS = 4;
 
     private final Machines network;
     private final VirtualMachine vm;
@@ -98,7 +103,21 @@ final class StockMachine implements AutoCloseable {
 
     /** Types the commands of a page, and compares their output and exit codes with it. */
     void follow(String page) throws IOException, InterruptedException {
-        PageCommand.follow(page, this::type, VirtualMachine.TIMEOUT);
+        PageCommand.follow(page, this::typeUntilConnected, VirtualMachine.TIMEOUT);
+    }
+
+    /** On an emulated processor, a JVM's first TLS handshake can take longer than either side waits. */
+    private Subprocess.Result typeUntilConnected(String line) {
+        Subprocess.Result result = type(line);
+        for (int i = 0;
+                i < REPEATS
+                        && !result.ok()
+                        && NOT_CONNECTED.matcher(result.output()).find();
+                i++) {
+            System.out.println("repeats " + line + " after " + result.output());
+            result = type(line);
+        }
+        return result;
     }
 
     @Override
