@@ -164,6 +164,10 @@ public final class ApiServer {
                 .setAlpnVersions(List.of(HttpVersion.HTTP_2, HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_0))
                 .setTrustOptions(TrustOptions.wrap(certificates.handshake()))
                 .setClientAuth(ClientAuth.REQUEST)
+                // Vert.x would give a slow client less time for its handshake than the limit of a first request does.
+                .setSslHandshakeTimeout(Math.max(
+                        options.getSslHandshakeTimeout(),
+                        settings.limits().firstRequest().toSeconds()))
                 .setTcpNoDelay(true)
                 .setTcpKeepAlive(true)
                 .setHandle100ContinueAutomatically(true)
