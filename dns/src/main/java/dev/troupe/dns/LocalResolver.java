@@ -51,7 +51,11 @@ final class LocalResolver extends SimpleResolver {
 
     @Override
     public CompletionStage<Message> sendAsync(Message query, Executor executor) {
-        return super.sendAsync(query, executor)
+        Message asked = query.clone();
+        if (resolved) {
+            asked.getHeader().setFlag(Flags.AD); // the response has this flag only if the query has it
+        }
+        return super.sendAsync(asked, executor)
                 .thenCompose(said ->
                         isForTheMachine(said) ? forPods(query, executor) : CompletableFuture.completedFuture(said));
     }
@@ -63,11 +67,14 @@ final class LocalResolver extends SimpleResolver {
     }
 
     /**
-     * What systemd-resolved makes up or has from /etc/hosts has no time to live, and newer versions claim authority
-     * for it. The flag alone proves nothing: at 127.0.0.54 it may be the upstream server's.
+     * What systemd-resolved makes up or has from /etc/hosts has no time to live, and newer versions mark it as
+     * authoritative and authentic. At 127.0.0.54, the first flag may be the upstream server's: dnsmasq sets it for its own
+     * names, which have no time to live either.
      */
     private boolean isForTheMachine(Message said) {
-        boolean claimed = resolved && said.getHeader().getFlag(Flags.AA);
+        boolean claimed = resolved
+                && said.getHeader().getFlag(Flags.AA)
+                && said.getHeader().getFlag(Flags.AD);
         return said.getSection(Section.ANSWER).stream()
                 .anyMatch(record -> (claimed && record.getTTL() == 0) || leadsToTheMachine(record));
     }

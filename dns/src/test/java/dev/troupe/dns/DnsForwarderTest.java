@@ -166,16 +166,17 @@ class DnsForwarderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            127.0.0.53 | true  | 0  | A    | 192.0.2.1 | NXDOMAIN
-            127.0.0.53 | false | 0  | A    | 127.0.0.2 | NXDOMAIN
-            127.0.0.54 | false | 0  | AAAA | ::1       | NXDOMAIN
-            127.0.0.53 | false | 0  | A    | 192.0.2.1 | NOERROR
-            127.0.0.54 | true  | 60 | A    | 192.0.2.1 | NOERROR
-            127.0.0.1  | true  | 0  | A    | 127.0.1.1 | NXDOMAIN
-            127.0.0.1  | true  | 0  | A    | 192.0.2.1 | NOERROR
+            127.0.0.53 | AA AD | 0  | A    | 192.0.2.1 | NXDOMAIN
+            127.0.0.53 | RA    | 0  | A    | 127.0.0.2 | NXDOMAIN
+            127.0.0.54 | RA    | 0  | AAAA | ::1       | NXDOMAIN
+            127.0.0.53 | RA    | 0  | A    | 192.0.2.1 | NOERROR
+            127.0.0.54 | AA AD | 60 | A    | 192.0.2.1 | NOERROR
+            127.0.0.1  | AA AD | 0  | A    | 127.0.1.1 | NXDOMAIN
+            127.0.0.1  | AA AD | 0  | A    | 192.0.2.1 | NOERROR
+            127.0.0.54 | AA    | 0  | A    | 192.0.2.1 | NOERROR
             """)
-    void podsGetNoAnswerThatIsForTheMachineOnly(
-            String at, boolean authority, int ttl, String type, String data, String code) throws IOException {
+    void podsGetNoAnswerThatIsForTheMachineOnly(String at, String flags, int ttl, String type, String data, String code)
+            throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.ofLiteral(at))) {
             socket.setSoTimeout(20_000);
             DnsForwarder local = asking(new LocalResolver((InetSocketAddress) socket.getLocalSocketAddress()));
@@ -184,9 +185,12 @@ class DnsForwarderTest {
                     () -> local.ask(query), work -> Thread.ofVirtual().start(work));
             DatagramPacket packet = new DatagramPacket(new byte[512], 512);
             socket.receive(packet);
-            Message said = DnsAnswers.plain(new Message(packet.getData()), Rcode.NOERROR);
-            if (authority) {
-                said.getHeader().setFlag(Flags.AA);
+            Message asked = new Message(packet.getData());
+            Message said = DnsAnswers.plain(asked, Rcode.NOERROR);
+            for (String flag : flags.split(" ", -1)) {
+                if (!flag.equals("AD") || asked.getHeader().getFlag(Flags.AD)) {
+                    said.getHeader().setFlag(Flags.value(flag));
+                }
             }
             Name name = query.getQuestion().getName();
             said.addRecord(Record.fromString(name, Type.value(type), DClass.IN, ttl, data, Name.root), Section.ANSWER);
