@@ -177,7 +177,9 @@ class ITRestoredRevocations {
 
     private static void append(TestNode node, ChangeType type, ResourceKey key, String fields, long number) {
         ObjectNode tree = (ObjectNode) Json.read(fields);
+        tree.put("apiVersion", "v1").put("kind", "Thing"); // a row without them counts as damaged
         Json.child(tree, "metadata").put("name", key.name()).put("namespace", key.namespace());
+
         JournalEntry entry = new JournalEntry(type, Entries.creation(key, "").event(), StoredObject.of(key, tree));
         node.append(entry, number).toCompletableFuture().join();
     }
