@@ -69,10 +69,15 @@ final class Round {
         SeveralNodes.create(cluster.tenant(), ApiPaths.collection("pods", namespace()), UNBOUND_POD);
         List<ServedKind> ordered = new ArrayList<>(kinds);
         Collections.shuffle(ordered, new Random(seed));
-        // A pod comes first, before workloads can use up the quota.
-        ordered.sort(Comparator.comparing((ServedKind kind) -> RESTRICTING.contains(kind.kind()))
-                .thenComparing(kind -> !kind.kind().equals("Pod")));
-        Queue<ServedKind> waiting = new ConcurrentLinkedQueue<>(ordered);
+        ordered.sort(Comparator.comparing(kind -> RESTRICTING.contains(kind.kind())));
+        Queue<ServedKind> waiting = new ConcurrentLinkedQueue<>();
+        for (ServedKind kind : ordered) {
+            if (kind.kind().equals("Pod")) { // before workloads can use up the quota
+                send(kind, cluster.controlAddresses().getFirst(), bases, tally, findings);
+            } else {
+                waiting.add(kind);
+            }
+        }
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (String address : cluster.controlAddresses()) {
                 clients.execute(() -> {
