@@ -82,7 +82,11 @@ public final class ObjectMemory {
         String namespace = entry.key().namespace();
         long own = byNamespace.getOrDefault(namespace, 0L);
         boolean isLarge = own > largeNamespaceBytes;
-        long limit = (isLarge ? sharedBytes : maxBytes) + (isUpkeep(before, entry) ? upkeepBytes : 0);
+        long limit = isLarge ? sharedBytes : maxBytes;
+        if (isUpkeep(before, entry)) {
+            limit = upkeepLimit(own);
+        }
+
         if (total <= limit) {
             return null;
         }
@@ -94,6 +98,11 @@ public final class ObjectMemory {
         String share = namespace.isEmpty() ? "those without a namespace" : "those of the namespace " + namespace;
         return ApiException.insufficientStorage(used + ", and " + share + " take " + mebibytes(own)
                 + ". Delete some, or ask an administrator for a larger heap");
+    }
+
+    /** A namespace that alone has filled the shared part gets a reserve of its own, so that it cannot use up that of the others. */
+    private long upkeepLimit(long ownBytes) {
+        return (ownBytes > sharedBytes ? sharedBytes : maxBytes) + upkeepBytes;
     }
 
     /** Deletions go on, and so do revocations, the changes by Troupe's own parts, and the objects that these create for the cluster itself. */

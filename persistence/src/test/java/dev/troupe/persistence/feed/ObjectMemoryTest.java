@@ -80,6 +80,18 @@ class ObjectMemoryTest {
     }
 
     @Test
+    void aLargeNamespaceHealsAfterOthersHaveFilledTheHeap() {
+        fill("production", 6);
+        for (int i = 0; i < 100; i++) {
+            fill("team-" + i, 1);
+        }
+
+        assertThat(isRefused(CONTROLLER, null, object("production", "small", 1)))
+                .isFalse();
+        assertThat(isRefused(ALICE, null, object("production", "small", 1))).isTrue();
+    }
+
+    @Test
     void aUserCanBeRevokedInAFullCluster() {
         for (int i = 0; i < 50; i++) {
             memory.changed("kube-system", null, object("kube-system", "" + i, LARGE));
