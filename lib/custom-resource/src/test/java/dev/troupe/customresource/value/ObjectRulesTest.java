@@ -92,6 +92,25 @@ class ObjectRulesTest {
     }
 
     @Test
+    void addsNoMoreDefaultsThanAnObjectMayHave() {
+        String thousandValues = "[" + "0,".repeat(998) + "0]";
+        assertThat(itemsWithDefault("{type: array, items: {type: integer}, default: " + thousandValues + "}"))
+                .isEqualTo(251);
+        assertThat(itemsWithDefault("{type: string, default: " + "a".repeat(64 * 1024) + "}"))
+                .isEqualTo(32);
+    }
+
+    /** How many of 5,000 items get the default of their only field. */
+    private static long itemsWithDefault(String field) {
+        CustomVersion version =
+                version("{type: object, properties: {list: {type: array, items: {type: object, properties: {a: " + field
+                        + "}}}}}");
+        ObjectNode object = object("{list: [" + "{},".repeat(4999) + "{}]}");
+        version.addDefaults(object);
+        return object.path("list").valueStream().filter(item -> item.has("a")).count();
+    }
+
+    @Test
     void refusesDuplicates() {
         CustomVersion version = version("""
                 type: object

@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.troupe.api.FieldError;
 import dev.troupe.api.Json;
+import dev.troupe.api.MessageBudget;
 import dev.troupe.customresource.CustomVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,8 +147,17 @@ class ValueRulesTest {
         for (int i = 0; i < 50_000; i++) {
             list.add(i);
         }
-        assertThat(version("{type: object, properties: {list: {type: array, items: {type: string}}}}")
-                        .create(object))
-                .hasSizeBetween(500, 1000);
+        List<FieldError> errors = version("{type: object, properties: {list: {type: array, items: {type: string}}}}")
+                .create(object);
+
+        assertThat(errors)
+                .extracting(FieldError::field)
+                .isEqualTo(IntStream.range(0, errors.size())
+                        .mapToObj(i -> "list[" + i + "]")
+                        .toList());
+        int chars = errors.stream().mapToInt(FieldError::length).sum();
+        assertThat(MessageBudget.MAX_CHARS)
+                .as("the last error is the one that spends the budget")
+                .isBetween(chars - errors.getLast().length() + 1, chars);
     }
 }
