@@ -124,6 +124,7 @@ public final class AdmissionChain implements ObjectClient {
         }
         steps.addAll(List.of(
                 new NamespaceLifecycle(entities, feed, kinds),
+                new UnreadableRules(feed),
                 new ServiceCidrAdmission(),
                 new ClusterNetworkAdmission(feed, written),
                 new ServiceAccountAdmission(entities, feed, written),

@@ -10,6 +10,7 @@ import dev.troupe.protocol.feed.Change;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import dev.troupe.protocol.time.BackOff;
 import dev.troupe.service.Omissions;
 import dev.troupe.service.RejectedRules;
@@ -21,9 +22,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.Behavior;
@@ -55,6 +58,9 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
 
     /** The policies that allow nothing because nft has rejected their rules. */
     private final Map<ResourceKey, Policy> rejected = new HashMap<>();
+
+    /** The stored policies of which this node knows only the name. */
+    private final Set<ResourceKey> unknown = new HashSet<>();
 
     private List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private boolean isVerificationDue;
@@ -154,6 +160,7 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         switch (key.resource()) {
             case Resources.NETWORK_POLICIES -> {
                 rejected.remove(key);
+                unknown.remove(key);
                 if (gone) {
                     parts.omissions().settled(title(object.key()));
                     plan.policyGone(key);
@@ -240,7 +247,30 @@ public final class NetworkPolicyAgent extends InformerBehavior<NetworkPolicyAgen
         return parts.feed().list(filter).objects().stream().findFirst();
     }
 
+    /** The feed sends no change for a policy whose row is damaged, and a worker's none for its deletion. */
+    private void followUnreadablePolicies() {
+        Set<ResourceKey> unreadable = parts.feed().unreadable();
+        for (ResourceKey key : List.copyOf(unknown)) {
+            // A repaired policy stays closed until its change arrives.
+            if (!unreadable.contains(key) && parts.feed().find(key).isEmpty()) {
+                unknown.remove(key);
+                parts.omissions().settled(title(key));
+                plan.policyGone(key);
+            }
+        }
+        for (ResourceKey key : unreadable) {
+            if (key.resource().equals(Resources.NETWORK_POLICIES)
+                    && parts.feed().find(key).isEmpty()
+                    && unknown.add(key)) {
+                parts.omissions()
+                        .leftOut(title(key), "isolates all pods of its namespace", UnreadableObjects.problem(key));
+                plan.policy(Policy.unknown(key));
+            }
+        }
+    }
+
     private void apply() {
+        followUnreadablePolicies();
         List<CompletableFuture<Void>> included = waiting;
         waiting = new ArrayList<>();
         String changes = plan.table().take();

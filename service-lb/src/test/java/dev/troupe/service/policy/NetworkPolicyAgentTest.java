@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
+import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.service.Omissions;
 import dev.troupe.service.policy.plan.PolicyTable;
@@ -194,6 +195,29 @@ class NetworkPolicyAgentTest {
                 .containsExactlyInAnyOrder(
                         "NetworkPolicy default/odd allows nothing: not a network: 10.1.0.0/16 accept",
                         "Pod default/liar is not updated in the rules: not an IP address: 10.17.2.7 } flush ruleset");
+    }
+
+    @Test
+    void aPolicyWhoseRowIsDamagedIsolatesItsNamespaceUntilItIsDeleted() {
+        ResourceKey policy = new ResourceKey(Resources.NETWORK_POLICIES, "default", "damaged");
+        cluster.damage(policy);
+        cluster.create(Builders.pod("default", "web").onNode("here"));
+        cluster.create(Builders.pod("other", "web").onNode("here"));
+        cluster.edit(
+                Sketch.podKey("other", "web"), pod -> pod.withObject("/status").put("podIP", "10.17.1.8"));
+        begin();
+
+        start("10.17.1.7").orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+
+        assertThat(last())
+                .contains("troupe_policies to_pod { 10.17.1.7 : ", "troupe_policies from_pod { 10.17.1.7 : ")
+                .doesNotContain("10.17.1.8");
+
+        cluster.unreadable().remove(policy);
+        await().atMost(TIMEOUT).until(() -> {
+            gate.verifyTables();
+            return last().equals(PolicyTable.remove());
+        });
     }
 
     @Test

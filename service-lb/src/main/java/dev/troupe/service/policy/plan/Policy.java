@@ -89,6 +89,12 @@ public record Policy(ResourceKey key, LabelSelector selector, Map<Direction, Lis
         }
     }
 
+    /** Replaces a policy of which only the name is known: it isolates all pods of its namespace, and allows nothing. */
+    public static Policy unknown(ResourceKey key) {
+        return new Policy(
+                key, LabelSelector.everything(), Map.of(Direction.INGRESS, List.of(), Direction.EGRESS, List.of()));
+    }
+
     /** Returns a policy that isolates the same pods, and allows nothing. */
     public Policy closed() {
         Map<Direction, List<Rule>> nothing = new EnumMap<>(Direction.class);
