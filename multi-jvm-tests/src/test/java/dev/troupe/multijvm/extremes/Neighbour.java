@@ -37,10 +37,10 @@ final class Neighbour {
     private final ExtremesCluster cluster;
     private int versions;
 
-    /** It exists before the first extreme object, so the proxies run and have their ports. */
+    /** It is served before the first extreme object is sent, so the proxies run and have their ports. */
     Neighbour(ExtremesCluster cluster) {
         this.cluster = cluster;
-        cluster.kubectl().apply(MANIFEST.formatted("v0"));
+        rollOut();
     }
 
     /** A new version rolls out on the worker, its new Service has a name and an address, and every node's proxy serves it. */

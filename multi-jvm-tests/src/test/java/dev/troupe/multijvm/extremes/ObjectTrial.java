@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * The writes of one object. Each makes one more value extreme, and the next builds on it if it was accepted. Dry runs do so before the object is
@@ -24,6 +25,9 @@ final class ObjectTrial {
     /** The part of its object that a subresource changes, if that is not the status. */
     private static final Map<String, String> PARTS = Map.of(
             "resize", "/spec/containers/0/resources", "ephemeralcontainers", "/spec/ephemeral", "finalize", "/spec");
+
+    /** Controllers delete such objects when they have ended or expired. */
+    private static final Set<String> EXPIRING = Set.of("Pod", "Job", "Event");
 
     private static final int UPDATES = 4;
     private static final int MAX_ATTEMPTS = 40;
@@ -40,8 +44,18 @@ final class ObjectTrial {
     /** What was sent and accepted so far, without what the cluster has added. */
     private ObjectNode object;
 
-    /** An object that was created. */
-    record Created(ServedKind kind, String name, String path) {}
+    /** The revision of the last write that was confirmed. */
+    private long revision;
+
+    private boolean mayEnd;
+
+    /**
+     * An object that was created.
+     *
+     * @param revision that of its last confirmed write
+     * @param mayEnd whether it was deleted, or gives a controller a reason to delete it
+     */
+    record Created(ServedKind kind, String name, String path, long revision, boolean mayEnd) {}
 
     ObjectTrial(ServedKind kind, String namespace, BaseObjects bases, Sender sender, Tally tally, Random random) {
         this.kind = kind;
@@ -67,9 +81,11 @@ final class ObjectTrial {
         untilAccepted(writes, this::dryRun);
         if (!create(object, "create", "")) {
             object = base;
-            if (!Sender.isSuccess(sender.send("POST", kind.collection(namespace), Bodies.json(base)))) {
+            Api.Answer plain = sender.send("POST", kind.collection(namespace), Bodies.json(base));
+            if (!Sender.isSuccess(plain)) {
                 return Optional.empty();
             }
+            confirmed(plain);
         }
         untilAccepted(writes, () -> update("", extremeAt(places(object, kind, ""))));
         kind.subresources().forEach(this::writeSubresource);
@@ -78,7 +94,7 @@ final class ObjectTrial {
         if (scalars.oneIn(5)) {
             delete();
         }
-        return Optional.of(new Created(kind, name(), path()));
+        return Optional.of(new Created(kind, name(), path(), revision, mayEnd || EXPIRING.contains(kind.kind())));
     }
 
     private interface Write {
@@ -182,9 +198,19 @@ final class ObjectTrial {
     }
 
     private boolean write(String way, String method, String target, Body body) {
-        boolean accepted = Sender.isSuccess(sender.send(method, target, body));
+        Api.Answer answer = sender.send(method, target, body);
+        boolean accepted = Sender.isSuccess(answer);
         tally.count(kind, way, accepted);
+        if (accepted && !way.equals(DRY_RUN) && kind.isStored()) {
+            confirmed(answer);
+        }
         return accepted;
+    }
+
+    private void confirmed(Api.Answer answer) {
+        JsonNode metadata = Bodies.read(answer.body()).path("metadata");
+        revision = Math.max(revision, metadata.path("resourceVersion").asLong());
+        mayEnd |= metadata.has("ownerReferences"); // its owners do not exist
     }
 
     private void writeSubresource(ServedKind subresource) {
@@ -210,6 +236,7 @@ final class ObjectTrial {
         ObjectNode options = NODES.objectNode();
         options.put("gracePeriodSeconds", scalars.pick(List.of(Long.MAX_VALUE, Long.MIN_VALUE, 300_000_000_000L, 0L)));
         options.put("propagationPolicy", scalars.pick(List.of("Orphan", "Foreground", "Background")));
+        mayEnd = true;
         write("delete", "DELETE", path(), Bodies.json(options));
     }
 }

@@ -8,7 +8,6 @@ import dev.troupe.api.codec.ProtobufEncoder;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.ClusterUnderTest;
 import dev.troupe.multijvm.CommandLineOfTroupe;
-import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.extremes.ObjectTrial.Created;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,8 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** All who read what a cluster has accepted. */
 record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings findings) {
@@ -30,9 +27,11 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
     void readLive(Round round) {
         String namespace = round.namespace();
         List<String> addresses = cluster.controlAddresses();
+        StoredVersions stored = StoredVersions.read(cluster.administrator(), round.created(), findings);
         for (ServedKind kind : storedKinds) {
+            String uid = stored.uid(kind).orElse("");
             for (int i = 0; i < addresses.size(); i++) {
-                get(cluster.administrator().at(addresses.get(i)), kind.collection(namespace), MEDIA_TYPES.get(i));
+                get(cluster.administrator().at(addresses.get(i)), kind.collection(namespace), MEDIA_TYPES.get(i), uid);
             }
         }
         readAsWebPage(round);
@@ -70,10 +69,11 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                     + (object.kind().namespaced() ? '&' + namespace : "");
             List.of("why", "blame", "events").forEach(route -> paths.add("/troupe/" + route + about));
         }
-        paths.forEach(path -> get(cluster.administrator(), path, "application/json"));
+        paths.forEach(path -> get(cluster.administrator(), path, "application/json", ""));
     }
 
-    private void get(Api api, String path, String accept) {
+    /** @param expected a text that the response must contain */
+    private void get(Api api, String path, String accept, String expected) {
         findings.check("GET " + path + " as " + accept, () -> {
             Api.Answer answer = api.get(path, accept);
             if (path.startsWith("/troupe/blame") && answer.code() == 413) {
@@ -85,6 +85,9 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                 throw new AssertionError(answer.code() + " "
                         + body.substring(body.stripTrailing().lastIndexOf('\n') + 1));
             }
+            assertThat(answer.body().contains(expected))
+                    .as("the response has " + expected)
+                    .isTrue();
         });
     }
 
@@ -94,11 +97,15 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
             Process kubectl =
                     cluster.kubectl().start("get", allKinds(), "-n", namespace, "-o", format, "--request-timeout=1m");
             kubectl.getInputStream().transferTo(OutputStream.nullOutputStream());
-            String errors = new String(kubectl.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-            // kubectl has decoded such an object, but cannot print characters such as DEL as YAML, whichever server it
-            // asks.
-            if (kubectl.waitFor() != 0 && !errors.endsWith("yaml: control characters are not allowed\n")) {
-                throw new AssertionError(errors);
+            List<String> errors = new String(kubectl.getErrorStream().readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("Warning: "))
+                    .toList();
+            if (errors.size() == 1 && errors.getFirst().endsWith("yaml: control characters are not allowed")) {
+                // kubectl cannot print characters such as DEL as YAML, whichever server it asks.
+                kubectlGet(namespace, "json");
+            } else {
+                assertThat(kubectl.waitFor()).as(String.join("\n", errors)).isZero();
             }
         });
     }
@@ -143,42 +150,27 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
     /** All nodes stop and start, and then another cluster starts from a backup. Both have the objects. */
     void restartAndRestore(Round round, Neighbour neighbour) {
         Path backup = cluster.nodes().directory().resolve("extremes.backup");
+        StoredVersions before = StoredVersions.read(cluster.administrator(), round.created(), findings);
         troupe("backup", backup.toString());
-        Set<String> before = lasting(cluster.administrator(), round);
         findings.check("the restart", () -> {
             cluster.nodes().down();
             cluster.nodes().up();
-            assertThat(lasting(cluster.administrator(), round)).containsAll(before);
+            before.requireIn(cluster.administrator(), "the restarted cluster", findings);
             neighbour.rollOut();
         });
-        findings.check("the restored cluster", () -> restore(backup, round, before));
+        findings.check("the restore", () -> restore(backup, before));
     }
 
-    private void restore(Path backup, Round round, Set<String> before) throws IOException {
+    private void restore(Path backup, StoredVersions before) throws IOException {
         Path directory = ClusterUnderTest.newDirectory();
         CommandLineOfTroupe restored = new CommandLineOfTroupe(directory);
         try {
             restored.run("restore", backup.toString(), "--runtime", "simulated", "--isolated");
             restored.run("up", "--runtime", "simulated", "--isolated");
-            assertThat(lasting(Api.of(directory.resolve("kubeconfig"), ExtremesCluster.TIMEOUT), round))
-                    .containsAll(before);
+            Api api = Api.of(directory.resolve("kubeconfig"), ExtremesCluster.TIMEOUT);
+            before.requireIn(api, "the restored cluster", findings);
         } finally {
             restored.attempt("down", "--purge");
         }
-    }
-
-    /** The paths of the round's objects that exist. Pods and Jobs are left out, because they may end at any time. */
-    private static Set<String> lasting(Api api, Round round) {
-        Set<String> paths = new TreeSet<>();
-        for (Created object : round.created()) {
-            int code = SeveralNodes.awaitValue("an answer for " + object.path(), () -> {
-                int answered = api.get(object.path()).code();
-                return answered == 200 || answered == 404 ? answered : null;
-            });
-            if (code == 200 && !Set.of("Pod", "Job").contains(object.kind().kind())) {
-                paths.add(object.path());
-            }
-        }
-        return paths;
     }
 }

@@ -33,7 +33,7 @@ final class Round {
             apiVersion: v1
             kind: ResourceQuota
             metadata: {name: bounds, namespace: %1$s}
-            spec: {hard: {pods: "16", persistentvolumeclaims: "8"}}
+            spec: {hard: {pods: "8", persistentvolumeclaims: "8"}}
             ---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: RoleBinding

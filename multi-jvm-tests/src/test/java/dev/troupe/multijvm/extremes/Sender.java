@@ -2,6 +2,8 @@ package dev.troupe.multijvm.extremes;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.troupe.api.ApiPaths;
 import dev.troupe.multijvm.Api;
 import dev.troupe.multijvm.SeveralNodes;
 import dev.troupe.multijvm.extremes.Bodies.Body;
@@ -20,6 +22,14 @@ import java.util.function.Supplier;
 record Sender(Api user, Api administrator, Findings findings, String origin) {
     private static final Body NO_BODY = new Body("application/json", new byte[0]);
 
+    /**
+     * A write under a quota, and the allocation of an address, get 504 after five seconds. That happens when all nodes and their
+     * starting pods share two cores. A request whose object is at fault gets it each time, or only at its own deadline.
+     */
+    private static final Duration EARLY_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final int MAX_REPEATS = 2;
+
     static boolean isSuccess(Api.Answer answer) {
         return answer.code() / 100 == 2;
     }
@@ -32,9 +42,9 @@ record Sender(Api user, Api administrator, Findings findings, String origin) {
     Api.Answer send(String method, String path, Body body) {
         Api.Answer answer;
         try {
-            answer = sendWhenAdmitted(user, method, path, body);
+            answer = sendAgainAfterEarlyTimeout(user, method, path, body);
             if (answer.code() == 403 && answer.body().contains(" cannot ")) {
-                answer = sendWhenAdmitted(administrator, method, path, body);
+                answer = sendAgainAfterEarlyTimeout(administrator, method, path, body);
             }
         } catch (IllegalStateException unanswered) {
             throw new AssertionError(
@@ -55,6 +65,29 @@ record Sender(Api user, Api administrator, Findings findings, String origin) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private Api.Answer sendAgainAfterEarlyTimeout(Api api, String method, String path, Body body) {
+        for (int repeats = 0; ; repeats++) {
+            long began = System.nanoTime();
+            Api.Answer answer = sendWhenAdmitted(api, method, path, body);
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            if (answer.code() != 504 || took.compareTo(EARLY_TIMEOUT) > 0 || repeats == MAX_REPEATS) {
+                return repeats > 0 && answer.code() == 409 ? createdBefore(api, path, answer) : answer;
+            }
+            System.out.printf("REPEATED %s: %s got 504 after %d ms%n", origin, method, took.toMillis());
+        }
+    }
+
+    /** A create that timed out may have been stored. */
+    private static Api.Answer createdBefore(Api api, String path, Api.Answer conflict) {
+        JsonNode status = Bodies.read(conflict.body());
+        String collection = path.replaceFirst("\\?.*", "");
+        return status.path("reason").asText().equals("AlreadyExists")
+                ? api.get(collection
+                        + '/'
+                        + ApiPaths.encode(status.at("/details/name").asText()))
+                : conflict;
     }
 
     private static Api.Answer sendWhenAdmitted(Api api, String method, String path, Body body) {

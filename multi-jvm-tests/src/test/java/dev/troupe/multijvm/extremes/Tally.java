@@ -11,6 +11,8 @@ import java.util.TreeSet;
 /** Counts the writes with extreme values. A run whose writes are all refused proves nothing. */
 final class Tally {
     private static final int MIN_ACCEPTED_PERCENT = 25;
+    private static final List<String> WAYS =
+            List.of("create", "update", "merge patch", "strategic patch", "JSON patch", "apply", "growth");
 
     private final Set<String> acceptedKinds = new TreeSet<>();
     private final Map<String, Integer> acceptedByWay = new TreeMap<>();
@@ -18,13 +20,14 @@ final class Tally {
     private int accepted;
 
     synchronized void count(ServedKind kind, String way, boolean isAccepted) {
-        sent++;
         acceptedByWay.merge(way, isAccepted ? 1 : 0, Integer::sum);
+        if (way.equals(ObjectTrial.DRY_RUN)) {
+            return;
+        }
+        sent++;
         if (isAccepted) {
             accepted++;
-            if (!way.equals(ObjectTrial.DRY_RUN)) {
-                acceptedKinds.add(kind.toString());
-            }
+            acceptedKinds.add(kind.toString());
         }
     }
 
@@ -32,6 +35,11 @@ final class Tally {
         assertThat(kinds.stream().map(ServedKind::toString).filter(kind -> !acceptedKinds.contains(kind)))
                 .as("kinds of which no extreme object was accepted")
                 .isEmpty();
+        if (kinds.size() > 1) { // one object has too few writes
+            assertThat(WAYS.stream().filter(way -> acceptedByWay.getOrDefault(way, 0) == 0))
+                    .as("ways of writing by which nothing was accepted")
+                    .isEmpty();
+        }
         assertThat(100 * accepted / sent).as("accepted writes in percent").isGreaterThanOrEqualTo(MIN_ACCEPTED_PERCENT);
     }
 

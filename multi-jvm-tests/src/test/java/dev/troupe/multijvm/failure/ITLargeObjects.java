@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +45,7 @@ class ITLargeObjects {
 
     private final SoftAssertions softly = new SoftAssertions();
     private final AtomicLong slowestNanos = new AtomicLong();
+    private final AtomicLong otherWrites = new AtomicLong();
 
     @Test
     void theLeaderKeepsItsLeadAndAnotherClientItsAnswers() throws Exception {
@@ -57,9 +59,10 @@ class ITLargeObjects {
                     cluster.nodeAddresses().stream().map(cluster.api()::at).toList();
             other.scheduleWithFixedDelay(() -> ofOther.forEach(this::writeSmall), 0, 100, TimeUnit.MILLISECONDS);
 
-            Duration baseline = writeShapes(nodes, "small", 100);
+            writeShapes(nodes, "warm-up", 100, other);
+            Duration baseline = writeShapes(nodes, "small", 100, other);
             long term = term(api);
-            Duration slowest = writeShapes(nodes, "large", 1);
+            Duration slowest = writeShapes(nodes, "large", 1, other);
             other.shutdown();
 
             softly.assertThat(term(api)).as("the term").isEqualTo(term);
@@ -74,8 +77,9 @@ class ITLargeObjects {
     }
 
     /** Returns the slowest write of the other client meanwhile. */
-    private Duration writeShapes(List<Api> nodes, String name, int divisor) throws Exception {
+    private Duration writeShapes(List<Api> nodes, String name, int divisor, ExecutorService other) throws Exception {
         slowestNanos.set(0);
+        otherWrites.set(0);
         List<Shape> shapes = List.of(
                 widget(name + "-text", "{\"a\":\"" + noise(1_400_000 / divisor) + "\"}"),
                 widget(name + "-keys", "{" + repeat("\"k#\":0", 50_000 / divisor) + "}"),
@@ -106,6 +110,8 @@ class ITLargeObjects {
             watch.await("DELETED", name + "-text");
             watch.close();
         }
+        other.submit(() -> {}).get(); // its one thread ends the write that is under way
+        softly.assertThat(otherWrites.get()).as("the other client's writes").isGreaterThanOrEqualTo(nodes.size());
         Duration slowest = Duration.ofNanos(slowestNanos.get());
         System.out.printf(
                 "ITLargeObjects: beside %s objects, the slowest write took %d ms%n", name, slowest.toMillis());
@@ -173,6 +179,7 @@ class ITLargeObjects {
                 .as("the other client's write")
                 .doesNotThrowAnyException();
         slowestNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
+        otherWrites.incrementAndGet();
     }
 
     private static void defineWidgets(List<Api> nodes) {
