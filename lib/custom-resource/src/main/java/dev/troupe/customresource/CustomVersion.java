@@ -96,6 +96,7 @@ public final class CustomVersion {
         errors.addAll(scale.check(object));
         errors.addAll(EmbeddedObjects.check(object, structure));
         errors.addAll(KeyedLists.check(object, structure));
+        checkDefaults(null, object, errors);
         expressions(null, object, errors, new ArrayList<>());
         return errors;
     }
@@ -112,6 +113,7 @@ public final class CustomVersion {
         errors.addAll(scale.check(next));
         errors.addAll(EmbeddedObjects.check(next, structure));
         errors.addAll(newDuplicates(old, next));
+        checkDefaults(old, next, errors);
         expressions(old, next, errors, warnings);
         return errors;
     }
@@ -125,8 +127,18 @@ public final class CustomVersion {
         List<FieldError> errors = new ArrayList<>(findings.toList());
         errors.addAll(scale.checkStatus(next));
         errors.addAll(newDuplicates(old, next));
+        checkDefaults(old, next, errors);
         expressions(old, next, errors, warnings);
         return errors;
+    }
+
+    /** A stored object may be in that state, because its definition has got new defaults. It must stay writable. */
+    private void checkDefaults(@Nullable ObjectNode old, ObjectNode next, List<FieldError> errors) {
+        if (!SchemaDefaults.fit(next, structure) && (old == null || SchemaDefaults.fit(old, structure))) {
+            errors.addFirst(FieldError.forbidden(
+                    Path.ROOT.field(),
+                    "the defaults of its schema would make the object too large; shorten its lists"));
+        }
     }
 
     private List<FieldError> newDuplicates(ObjectNode old, ObjectNode next) {

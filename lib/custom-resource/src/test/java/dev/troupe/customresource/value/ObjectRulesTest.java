@@ -92,22 +92,34 @@ class ObjectRulesTest {
     }
 
     @Test
-    void addsNoMoreDefaultsThanAnObjectMayHave() {
-        String thousandValues = "[" + "0,".repeat(998) + "0]";
-        assertThat(itemsWithDefault("{type: array, items: {type: integer}, default: " + thousandValues + "}"))
-                .isEqualTo(251);
-        assertThat(itemsWithDefault("{type: string, default: " + "a".repeat(64 * 1024) + "}"))
-                .isEqualTo(32);
+    void defaultsMayHaveAsManyValuesAsAnObject() {
+        assertDefaultsFit(200, "{type: array, items: {type: integer}, default: [" + "0,".repeat(998) + "0]}");
     }
 
-    /** How many of 5,000 items get the default of their only field. */
-    private static long itemsWithDefault(String field) {
+    @Test
+    void defaultsMayHaveTwoMebibytesOfText() {
+        assertDefaultsFit(32, "{type: string, default: " + "a".repeat(64 * 1024 - 1) + "}");
+    }
+
+    /** So many items of a list get the default of their only field, and a list with one more is refused. */
+    private static void assertDefaultsFit(int items, String field) {
         CustomVersion version =
                 version("{type: object, properties: {list: {type: array, items: {type: object, properties: {a: " + field
                         + "}}}}}");
-        ObjectNode object = object("{list: [" + "{},".repeat(4999) + "{}]}");
-        version.addDefaults(object);
-        return object.path("list").valueStream().filter(item -> item.has("a")).count();
+        ObjectNode fitting = object("{list: [" + "{},".repeat(items - 1) + "{}]}");
+        ObjectNode tooLong = object("{list: [" + "{},".repeat(items) + "{}]}");
+
+        version.addDefaults(fitting);
+        version.addDefaults(tooLong);
+
+        assertThat(fitting.findValues("a")).hasSize(items);
+        assertThat(version.create(fitting)).isEmpty();
+        assertThat(tooLong.findValues("a")).isEmpty();
+        assertThat(messages(version.create(tooLong))).singleElement().asString().contains("defaults of its schema");
+        assertThat(version.update(fitting, tooLong, new ArrayList<>())).hasSize(1);
+        assertThat(version.update(tooLong, tooLong, new ArrayList<>()))
+                .as("a stored object stays writable")
+                .isEmpty();
     }
 
     @Test
