@@ -118,13 +118,14 @@ public final class AdmissionChain implements ObjectClient {
         ObjectClient renewing = new StorageVersionConversions(stored, feed, kinds, hooks.conversions());
         VersionedWrites entities = new VersionedWrites(renewing, kinds, hooks.conversions(), limit.clock());
         WrittenObject written = new WrittenObject(feed, kinds);
+        UnreadableRules unreadable = new UnreadableRules(feed);
         List<AdmissionPlugin> steps = new ArrayList<>();
         if (settings.alwaysPullImages()) {
             steps.add(new AlwaysPullImages(feed, written));
         }
         steps.addAll(List.of(
                 new NamespaceLifecycle(entities, feed, kinds),
-                new UnreadableRules(feed),
+                unreadable,
                 new ServiceCidrAdmission(),
                 new ClusterNetworkAdmission(feed, written),
                 new ServiceAccountAdmission(entities, feed, written),
@@ -152,7 +153,7 @@ public final class AdmissionChain implements ObjectClient {
                 new AppliedObjects(entities, kinds),
                 steps,
                 new MutatingAdmission(entities, feed, kinds, hooks, audit, limit),
-                new ConnectAdmission(hooks, audit));
+                new ConnectAdmission(hooks, unreadable, audit));
     }
 
     /** Admission of connections to pods, Services and nodes. */

@@ -16,17 +16,17 @@ import java.util.concurrent.CompletionStage;
  * Refuses the writes that an unreadable webhook, policy, quota or LimitRange might refuse (ADR 162). What already runs goes
  * on: Troupe's own parts and administrators may write, and all others may report a status, and write Leases and Events.
  */
-final class UnreadableRules implements AdmissionPlugin {
-    private static final Set<String> RULES = Set.of(
+public final class UnreadableRules implements AdmissionPlugin {
+    private static final Set<String> HOOKS = Set.of(
             Resources.MUTATING_WEBHOOKS,
             Resources.VALIDATING_WEBHOOKS,
             Resources.MUTATING_POLICIES,
             Resources.MUTATING_POLICY_BINDINGS,
             Resources.VALIDATING_POLICIES,
-            Resources.VALIDATING_POLICY_BINDINGS,
-            Resources.RESOURCE_QUOTAS,
-            Resources.LIMIT_RANGES);
+            Resources.VALIDATING_POLICY_BINDINGS);
 
+    private static final Set<String> LIMITS = Set.of(Resources.RESOURCE_QUOTAS, Resources.LIMIT_RANGES);
+    private static final Set<String> LIMITED_SUBRESOURCES = Set.of("", "resize");
     private static final Set<String> ROUTINE = Set.of(Resources.LEASES, Resources.EVENTS);
 
     private final ChangeFeed feed;
@@ -38,27 +38,40 @@ final class UnreadableRules implements AdmissionPlugin {
     @Override
     public CompletionStage<Void> check(WriteRequest request) {
         for (ResourceKey unreadable : feed.unreadable()) {
-            if (mayRestrict(unreadable, request) && !isExempt(request)) {
-                return CompletableFuture.failedFuture(
-                        ApiException.forbidden(request.key(), UnreadableObjects.problem(unreadable)));
+            if (mayRestrict(unreadable, request) && !isExempt(request.options().caller()) && !isRoutine(request)) {
+                return CompletableFuture.failedFuture(refusal(request.key(), unreadable));
             }
         }
         return PASS;
     }
 
-    /** Rules of a namespace restrict no deletion. */
-    private static boolean mayRestrict(ResourceKey rule, WriteRequest request) {
-        return RULES.contains(rule.resource())
-                && (rule.namespace().isEmpty()
-                        || (rule.namespace().equals(request.key().namespace())
-                                && !(request instanceof WriteRequest.Delete)));
+    /** @throws ApiException if an unreadable webhook or policy might refuse a connection to this object */
+    public void checkConnection(ResourceKey target, UserInfo caller) {
+        for (ResourceKey unreadable : feed.unreadable()) {
+            if (HOOKS.contains(unreadable.resource()) && !isExempt(caller)) {
+                throw refusal(target, unreadable);
+            }
+        }
     }
 
-    private static boolean isExempt(WriteRequest request) {
-        UserInfo caller = request.options().caller();
-        return caller.groups().contains(UserInfo.MASTERS)
-                || !Origin.of(caller).isPerson()
-                || request.subresource().equals("status")
+    private static boolean mayRestrict(ResourceKey rule, WriteRequest request) {
+        return HOOKS.contains(rule.resource())
+                || (LIMITS.contains(rule.resource())
+                        && rule.namespace().equals(request.key().namespace())
+                        && !(request instanceof WriteRequest.Delete)
+                        && LIMITED_SUBRESOURCES.contains(request.subresource()));
+    }
+
+    private static boolean isExempt(UserInfo caller) {
+        return caller.groups().contains(UserInfo.MASTERS) || !Origin.of(caller).isPerson();
+    }
+
+    private static boolean isRoutine(WriteRequest request) {
+        return request.subresource().equals("status")
                 || ROUTINE.contains(request.key().resource());
+    }
+
+    private static ApiException refusal(ResourceKey target, ResourceKey unreadable) {
+        return ApiException.forbidden(target, UnreadableObjects.problem(unreadable));
     }
 }

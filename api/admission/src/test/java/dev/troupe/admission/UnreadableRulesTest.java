@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UnreadableRulesTest {
     private static final UserInfo BOB = new UserInfo("bob", List.of());
+    private static final ResourceKey POD = new ResourceKey(Resources.PODS, "shop", "web");
 
     private final ManualClock clock = new ManualClock();
     private final InMemoryCluster cluster = new InMemoryCluster(clock);
@@ -50,6 +51,8 @@ class UnreadableRulesTest {
 
         assertThatThrownBy(() -> createConfigMap("shop", BOB))
                 .hasMessageContaining(resource + "/rules is stored, but cannot be read");
+        assertThatThrownBy(() -> TestChain.before(cluster, clock).connections().select(POD, "exec", BOB))
+                .hasMessageContaining(resource + "/rules is stored, but cannot be read");
     }
 
     @Test
@@ -67,6 +70,9 @@ class UnreadableRulesTest {
         cluster.damage(new ResourceKey(resource, "shop", "rules"));
 
         createConfigMap("other", BOB);
+        WriteOptions options = WriteOptions.internal(BOB, "test", clock.instant());
+        assertThat(new UnreadableRules(cluster).check(new WriteRequest.Update(POD, "eviction", Json.object(), options)))
+                .isCompleted();
         assertThatThrownBy(() -> createConfigMap("shop", BOB)).hasMessageContaining("cannot be read");
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -117,6 +118,10 @@ final class RemoteObjectCache {
 
     /** An object that was deleted, or does not concern this node any more. */
     List<Change> gone(ResourceKey key) {
+        if (unreadable.contains(key)) {
+            unreadable =
+                    unreadable.stream().filter(other -> !other.equals(key)).collect(Collectors.toUnmodifiableSet());
+        }
         StoredObject last = objectsLike(key).remove(key);
         return last == null ? List.of() : List.of(new Change(Change.Type.DELETED, last, last));
     }

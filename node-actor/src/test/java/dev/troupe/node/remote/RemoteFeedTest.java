@@ -115,6 +115,17 @@ class RemoteFeedTest {
     }
 
     @Test
+    void aDeletedObjectIsNoLongerUnreadable() {
+        begin();
+        take(pod("ADDED", "a", 1), line("SYNCED", 4).replace("}", ",\"unreadable\":[\"pods/default/a\"]}"));
+        assertThat(feed.unreadable()).hasSize(1);
+
+        take(pod("DELETED", "a", 5));
+
+        assertThat(feed.unreadable()).isEmpty();
+    }
+
+    @Test
     void theIngressesOfABatchAppearTogether() {
         FeedFilter ingresses = FeedFilter.of(Resources.INGRESSES);
         begin();

@@ -139,6 +139,21 @@ final class AdmissionPolicyTest {
     }
 
     @Test
+    void parametersThatCannotBeReadAreNotAbsent() throws Exception {
+        validate(
+                "'paramKind':{'apiVersion':'v1','kind':'ConfigMap'},'validations':[{'expression':'false'}]",
+                "'validationActions':['Deny'],'paramRef':{'name':'limit','parameterNotFoundAction':'Allow'}");
+        server.cluster.damage(ResourceKey.parse("configmaps/default/other"));
+        assertThat(server.post(MAPS, map("a", "")).statusCode()).isEqualTo(201);
+
+        server.cluster.damage(ResourceKey.parse("configmaps/default/limit"));
+
+        HttpResponse<String> refused = server.post(MAPS, map("b", ""));
+        assertThat(refused.statusCode()).isEqualTo(422);
+        assertThat(refused.body()).contains("configmaps/limit in the namespace default is stored, but cannot be read");
+    }
+
+    @Test
     void aPolicyAppliesFields() throws Exception {
         create(
                 "MutatingAdmissionPolicy",

@@ -1,22 +1,32 @@
 package dev.troupe.admission.dynamic;
 
 import dev.troupe.admission.AuditAnnotations;
+import dev.troupe.admission.UnreadableRules;
+import dev.troupe.api.ResourceKey;
+import dev.troupe.protocol.object.UserInfo;
 import dev.troupe.protocol.object.WriteRequest;
 import java.util.List;
 
 /** Admission of connections, which write no object: exec, attach, port forwarding and proxies. */
 public final class ConnectAdmission {
     private final HookTable hooks;
+    private final UnreadableRules unreadable;
     private final AuditAnnotations audit;
 
-    public ConnectAdmission(HookTable hooks, AuditAnnotations audit) {
+    public ConnectAdmission(HookTable hooks, UnreadableRules unreadable, AuditAnnotations audit) {
+        this.unreadable = unreadable;
         this.hooks = hooks;
         this.audit = audit;
     }
 
-    /** The webhooks and policies that concern connections to this subresource. */
-    public HookTable.Selection select(String resource, String subresource) {
-        return hooks.select(resource, subresource, AdmissionOperation.CONNECT);
+    /**
+     * The webhooks and policies that concern connections to this subresource.
+     *
+     * @throws dev.troupe.api.ApiException if one of the cluster's cannot be read
+     */
+    public HookTable.Selection select(ResourceKey target, String subresource, UserInfo caller) {
+        unreadable.checkConnection(target, caller);
+        return hooks.select(target.resource(), subresource, AdmissionOperation.CONNECT);
     }
 
     /**

@@ -5,12 +5,14 @@ import dev.troupe.admission.dynamic.ExpressionInputs;
 import dev.troupe.admission.dynamic.Hook;
 import dev.troupe.admission.dynamic.HookSource;
 import dev.troupe.api.Kinds;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.conversion.Conversions;
 import dev.troupe.expression.admission.ExpressionCompiler;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.UnreadableObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,7 @@ public final class Policies<R> implements HookSource {
     /** All ValidatingAdmissionPolicies. */
     public static HookSource validating(
             ExpressionInputs inputs, ChangeFeed feed, Kinds kinds, Conversions conversions) {
-        return validating(inputs, filter -> feed.list(filter).objects(), kinds, conversions);
+        return validating(inputs, filter -> parameters(feed, filter), kinds, conversions);
     }
 
     /** ValidatingAdmissionPolicies whose parameters need not be in the cluster. */
@@ -71,9 +73,19 @@ public final class Policies<R> implements HookSource {
         return new Policies<>(
                 Resources.MUTATING_POLICIES,
                 Resources.MUTATING_POLICY_BINDINGS,
-                PolicyContext.of(inputs, filter -> feed.list(filter).objects(), kinds, conversions),
+                PolicyContext.of(inputs, filter -> parameters(feed, filter), kinds, conversions),
                 Mutations::new,
                 MutatingPolicy::new);
+    }
+
+    /** The labels of an unreadable object are unknown, so any selector may match it. */
+    private static List<StoredObject> parameters(ChangeFeed feed, FeedFilter filter) {
+        for (ResourceKey key : feed.unreadable()) {
+            if (filter.matching(_ -> true).test(UnreadableObjects.placeholder(key))) {
+                throw new ConfigurationException(UnreadableObjects.problem(key));
+            }
+        }
+        return feed.list(filter).objects();
     }
 
     @Override

@@ -38,8 +38,8 @@ public final class ConnectVerb implements Verb {
 
     @Override
     public void serve(ApiRequest request, RequestContext requestContext) {
-        HookTable.Selection hooks = admission.select(
-                request.resource().kind().resource(), request.info().subresource());
+        HookTable.Selection hooks =
+                admission.select(request.key(), request.info().subresource(), request.caller());
         if (hooks.mutating().isEmpty() && hooks.validating().isEmpty()) {
             connection.serve(request, requestContext);
             return;
