@@ -1,6 +1,7 @@
 package dev.troupe.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.ApiException;
@@ -82,6 +83,15 @@ class EntityRequestTest {
         write.replyTo().tell(new ObjectCommand.Answered(response));
         assertThat(result).succeedsWithin(TIMEOUT);
         return write;
+    }
+
+    @Test
+    void aWriteThatCannotReachAnotherNodeIsNotSent() {
+        WriteOptions options = WriteOptions.internal("test", now);
+        WriteRequest patch =
+                new WriteRequest.Patch(KEY, "", WriteRequest.PatchType.MERGE, new byte[4_000_001], options);
+
+        assertThatThrownBy(() -> start(patch, TIMEOUT)).hasMessageContaining("Request entity too large");
     }
 
     @Test

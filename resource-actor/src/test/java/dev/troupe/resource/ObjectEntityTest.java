@@ -232,7 +232,13 @@ class ObjectEntityTest extends EntityFixture {
         Supplier<CompletionStage<String>> send = () -> CompletableFuture.completedFuture("sent");
 
         assertThat(budget.admit(large, () -> first)).isNotDone();
-        assertThat(budget.admit(large, send)).isCompletedExceptionally();
+        assertThat(budget.admit(large, send))
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .havingCause()
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refusal -> assertThat(refusal.code()).isEqualTo(429));
         assertThat(budget.admit(small, send)).isCompletedWithValue("sent");
         first.completeExceptionally(new IllegalStateException());
         assertThat(budget.admit(large, send)).isCompletedWithValue("sent");

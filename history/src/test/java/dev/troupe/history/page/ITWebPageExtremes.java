@@ -216,7 +216,7 @@ class ITWebPageExtremes extends PageInBrowser {
         server.history.entries.add(entry);
         open("#/k/nodes");
         check("#/", "alice pods/web");
-        check("#/changes", "alice pods/web");
         check(POD + "/history", "alice x.y");
+        check("#/changes", "alice pods/web");
     }
 }

@@ -22,7 +22,7 @@ final class Growth {
         double least = Double.MAX_VALUE;
         for (int attempt = 0; attempt < ATTEMPTS && least > TOLERATED; attempt++) {
             Runnable part = work.apply(items / PARTS);
-            part.run(); // loads its classes
+            nanos(part, PARTS); // cold code would hide a growth
             long inParts = nanos(part, PARTS);
             least = Math.min(least, (double) nanos(work.apply(items), 1) / inParts);
         }

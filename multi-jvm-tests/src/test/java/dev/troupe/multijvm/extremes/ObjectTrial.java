@@ -27,7 +27,7 @@ final class ObjectTrial {
             "resize", "/spec/containers/0/resources", "ephemeralcontainers", "/spec/ephemeral", "finalize", "/spec");
 
     /** Controllers delete such objects when they have ended or expired. */
-    private static final Set<String> EXPIRING = Set.of("Pod", "Job", "Event");
+    private static final Set<String> EXPIRING = Set.of("Pod", "Job", "Event", "PodCertificateRequest", "VolumeCopy");
 
     private static final int UPDATES = 4;
     private static final int MAX_ATTEMPTS = 40;

@@ -27,12 +27,16 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
     void readLive(Round round) {
         String namespace = round.namespace();
         List<String> addresses = cluster.controlAddresses();
-        StoredVersions stored = StoredVersions.read(cluster.administrator(), round.created(), findings);
+        StoredVersions.read(cluster.administrator(), round.created(), findings);
         for (ServedKind kind : storedKinds) {
-            String uid = stored.uid(kind).orElse("");
+            List<String> lists = new ArrayList<>();
             for (int i = 0; i < addresses.size(); i++) {
-                get(cluster.administrator().at(addresses.get(i)), kind.collection(namespace), MEDIA_TYPES.get(i), uid);
+                lists.add(get(
+                        cluster.administrator().at(addresses.get(i)), kind.collection(namespace), MEDIA_TYPES.get(i)));
             }
+            round.created().stream()
+                    .filter(object -> object.kind().equals(kind))
+                    .forEach(object -> requireListed(object, lists));
         }
         readAsWebPage(round);
         kubectlGet(namespace, "wide");
@@ -42,6 +46,18 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
             CommandLineOfTroupe.Said said = cluster.troupe().attempt("status");
             assertThat(said.out()).as(said.err()).contains(ExtremesCluster.NODE_NAMES);
             assertThat(said.err()).doesNotContain("Exception");
+        });
+    }
+
+    /** An object that still exists has existed while the lists were made. */
+    private void requireListed(Created object, List<String> lists) {
+        findings.check("the lists that must have " + object.path(), () -> {
+            Api.Answer answer = cluster.administrator().get(object.path());
+            if (answer.code() != 404) {
+                String uid = Bodies.read(answer.body()).at("/metadata/uid").asText();
+                assertThat(uid).as("its uid, with the status " + answer.code()).isNotEmpty();
+                assertThat(lists.stream().map(list -> list.contains(uid))).containsOnly(true);
+            }
         });
     }
 
@@ -69,26 +85,26 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                     + (object.kind().namespaced() ? '&' + namespace : "");
             List.of("why", "blame", "events").forEach(route -> paths.add("/troupe/" + route + about));
         }
-        paths.forEach(path -> get(cluster.administrator(), path, "application/json", ""));
+        paths.forEach(path -> get(cluster.administrator(), path, "application/json"));
     }
 
-    /** @param expected a text that the response must contain */
-    private void get(Api api, String path, String accept, String expected) {
+    /** Returns the body, or nothing after a finding. */
+    private String get(Api api, String path, String accept) {
+        StringBuilder received = new StringBuilder();
         findings.check("GET " + path + " as " + accept, () -> {
             Api.Answer answer = api.get(path, accept);
+            String body = answer.body();
             if (path.startsWith("/troupe/blame") && answer.code() == 413) {
                 return; // it has a limit of lines
             }
             // The routes of the history report a later failure in their last line.
-            if (answer.code() != 200 || answer.body().contains("\n{\"error\":")) {
-                String body = answer.body();
+            if (answer.code() != 200 || body.contains("\n{\"error\":")) {
                 throw new AssertionError(answer.code() + " "
                         + body.substring(body.stripTrailing().lastIndexOf('\n') + 1));
             }
-            assertThat(answer.body().contains(expected))
-                    .as("the response has " + expected)
-                    .isTrue();
+            received.append(body);
         });
+        return received.toString();
     }
 
     /** The output is discarded, because each row of a table is as wide as its longest cell. */

@@ -9,7 +9,6 @@ import dev.troupe.multijvm.extremes.ObjectTrial.Created;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The versions that a cluster has of those objects which nobody may delete. */
 record StoredVersions(Map<Created, JsonNode> byObject) {
@@ -36,14 +35,6 @@ record StoredVersions(Map<Created, JsonNode> byObject) {
         JsonNode stored = Bodies.read(answer.body());
         assertThat(revision(stored)).as("its revision").isGreaterThanOrEqualTo(object.revision());
         return stored;
-    }
-
-    /** Returns the uid of the kind's object, if there is one that must stay. */
-    Optional<String> uid(ServedKind kind) {
-        return byObject.entrySet().stream()
-                .filter(entry -> entry.getKey().kind().equals(kind))
-                .map(entry -> uid(entry.getValue()))
-                .findFirst();
     }
 
     /** Each object must be the same there, unless a controller has written it since. */

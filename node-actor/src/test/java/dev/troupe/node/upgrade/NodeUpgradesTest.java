@@ -42,7 +42,7 @@ class NodeUpgradesTest {
     /** Nodes and commands of the last release read and write these fields. */
     @Test
     void theStatusKeepsTheNamesOfItsFields() {
-        JsonNode sent = Json.read("{\"obstacle\": \"no space\", \"canGoBack\": true}");
+        JsonNode sent = Json.read("{\"obstacle\": \"no space\", \"rollbackObstacle\": \"\", \"canGoBack\": true}");
         UpgradeStatus status = Json.as(sent, UpgradeStatus.class);
         assertThat(status.problem()).isEqualTo("no space");
         JsonNode written = Json.mapper().valueToTree(status);

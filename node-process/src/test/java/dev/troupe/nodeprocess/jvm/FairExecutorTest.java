@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -22,6 +25,7 @@ class FairExecutorTest {
             ConfigFactory.parseString("pekko.actor.default-dispatcher.fork-join-executor.parallelism-max = " + THREADS)
                     .withFallback(ConfigFactory.defaultApplication().withOnlyPath("pekko.actor.default-dispatcher")));
 
+    private final Set<String> busyThreads = ConcurrentHashMap.newKeySet();
     private volatile boolean over;
 
     @AfterEach
@@ -34,6 +38,7 @@ class FairExecutorTest {
     private Behavior<String> busy(CountDownLatch started) {
         return Behaviors.receive((context, message) -> {
             if (message.equals("first")) {
+                busyThreads.add(Thread.currentThread().getName());
                 started.countDown();
                 started.await(); // so each has its own thread
             }
@@ -52,6 +57,7 @@ class FairExecutorTest {
         }
         assertThat(started.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 
+        Set<String> servingThreads = new HashSet<>();
         // The pool has several queues for other threads, and each of these always uses the same one.
         for (int i = 0; i < 100; i++) {
             CompletableFuture<String> ranOn = new CompletableFuture<>();
@@ -61,7 +67,9 @@ class FairExecutorTest {
                             .execute(() -> ranOn.complete(Thread.currentThread().getName())));
 
             assertThat(ranOn).succeedsWithin(LIMIT).asString().contains("pekko.actor.default-dispatcher");
+            servingThreads.add(ranOn.join());
         }
+        assertThat(servingThreads).as("not only a spare thread serves others").containsAnyElementsOf(busyThreads);
     }
 
     @Test

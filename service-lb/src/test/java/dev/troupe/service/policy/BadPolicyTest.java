@@ -113,6 +113,9 @@ class BadPolicyTest {
 
     @Test
     void aPodThatCannotBeReadDoesNotStartUnprotected() {
-        assertThat(start("other", "no address")).failsWithin(Duration.ofMinutes(1));
+        assertThat(start("other", "no address"))
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableThat()
+                .withMessageContaining("the network policies cannot take this pod");
     }
 }

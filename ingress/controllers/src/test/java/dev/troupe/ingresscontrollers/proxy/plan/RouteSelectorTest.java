@@ -41,6 +41,7 @@ class RouteSelectorTest {
         Json.child(tree, "metadata")
                 .put("namespace", key.namespace())
                 .put("name", key.name())
+                .put("uid", key.path())
                 .put("creationTimestamp", Instant.ofEpochSecond(objects.size()).toString());
         objects.put(key, StoredObject.of(key, tree).at(objects.size()));
         return key;
@@ -179,11 +180,11 @@ class RouteSelectorTest {
 
     @Test
     void anIngressThatCannotBeReadKeepsItsLastGoodVersion() {
+        ResourceKey other = ingress("other/site", "", "/");
         ResourceKey bad = ingress("shop/site", "", "/");
         StoredObject good = Objects.requireNonNull(objects.get(bad));
         select();
         objects.put(bad, new StoredObject(bad, 9, good.header(), Arrays.copyOf(good.body(), good.body().length - 1)));
-        ResourceKey other = ingress("other/site", "", "/");
 
         assertThat(copy(select(), bad).path("spec")).isEqualTo(good.view().path("spec"));
         assertThat(select().objects()).containsKey(other);
