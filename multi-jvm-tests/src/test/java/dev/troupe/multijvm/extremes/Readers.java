@@ -117,8 +117,9 @@ record Readers(ExtremesCluster cluster, List<ServedKind> storedKinds, Findings f
                     .lines()
                     .filter(line -> !line.startsWith("Warning: "))
                     .toList();
-            if (errors.size() == 1 && errors.getFirst().endsWith("yaml: control characters are not allowed")) {
-                // kubectl cannot print characters such as DEL as YAML, whichever server it asks.
+            if (format.equals("yaml") && errors.size() == 1 && errors.getFirst().startsWith("error: yaml: ")) {
+                // kubectl has decoded the objects, but its own conversion to YAML fails on control characters and long
+                // keys.
                 kubectlGet(namespace, "json");
             } else {
                 assertThat(kubectl.waitFor()).as(String.join("\n", errors)).isZero();

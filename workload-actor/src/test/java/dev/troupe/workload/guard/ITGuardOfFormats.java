@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The guard knows the rollout that a release was watching, and sees no further change in it. */
 class ITGuardOfFormats {
+    /** Since format 7, the notes have only the Secrets that ask for the guard. */
     @ParameterizedTest
     @CsvSource({"4,true", "5,true", "6,true", "7,false"})
     void theNotesDescribeTheWorkloadAsItIs(int format, boolean notesAllSecrets) throws IOException {
