@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records events as objects. If the same event about the same object occurs again within an hour, its count is
- * increased. An object gets 25 different events with the same reason at once, and then one in 10 seconds. Further ones
+ * increased, by one write at a time. An object gets 25 different events with the same reason at once, and then one in 10 seconds. Further ones
  * are dropped. While the API is unavailable, a write is repeated for two minutes, as in Kubernetes.
  */
 public final class ObjectEventRecorder implements EventRecorder {
@@ -74,9 +74,30 @@ public final class ObjectEventRecorder implements EventRecorder {
 
     /** The fields in which repeated events are equal. */
     private record Sameness(
-            String uid, String fieldPath, String type, String reason, String message, String component) {}
+            String uid, String fieldPath, String type, String reason, String message, String component) {
+        EventText text() {
+            return new EventText(fieldPath, type, reason, message, component);
+        }
+    }
 
-    private record Occurrence(ResourceKey key, long count, Instant last) {}
+    /** One Event object. Guarded by the lock of {@link #recent}. */
+    private static final class Occurrence {
+        private final ResourceKey key;
+        private final ResourceKey regarding;
+        private final Sameness same;
+        private long count = 1;
+        private Instant last;
+
+        /** The count in the write that is under way; 0 if there is none. */
+        private long writing = 1;
+
+        Occurrence(ResourceKey key, ResourceKey regarding, Sameness same, Instant now) {
+            this.key = key;
+            this.regarding = regarding;
+            this.same = same;
+            this.last = now;
+        }
+    }
 
     /** @param host the node's name, for {@code source.host} */
     public ObjectEventRecorder(ObjectClient objects, InstantSource clock, String host) {
@@ -93,50 +114,77 @@ public final class ObjectEventRecorder implements EventRecorder {
     @Override
     public void record(
             StoredObject regarding, String fieldPath, String type, String reason, String message, String component) {
-        EventText text = new EventText(fieldPath, type, reason, message, component);
         Instant now = clock.instant();
         Sameness same = new Sameness(regarding.header().uid(), fieldPath, type, reason, message, component);
+        Occurrence event;
         WriteRequest request;
         synchronized (recent) {
-            Occurrence before = recent.get(same);
-            if (before != null && before.last().plus(EventExpiry.TIME_TO_LIVE).isAfter(now)) {
-                Occurrence next = new Occurrence(before.key(), before.count() + 1, now);
-                recent.put(same, next);
-                request = new WriteRequest.Patch(
-                        next.key(),
-                        "",
-                        PatchType.MERGE,
-                        Json.write(EventObjects.again(next.count(), text, now)),
-                        options(now));
+            event = recent.get(same);
+            if (event != null && event.last.plus(EventExpiry.TIME_TO_LIVE).isAfter(now)) {
+                event.count++;
+                event.last = now;
+                if (event.writing > 0) {
+                    return;
+                }
+                request = again(event);
             } else if (!admit(new Series(same.uid(), fieldPath, reason), now)) {
                 return;
             } else {
                 String name = regarding.key().name() + '.' + Long.toHexString(uniqueNanos(now));
                 ResourceKey key = new ResourceKey(Resources.EVENTS, EventObjects.namespaceFor(regarding), name);
-                recent.put(same, new Occurrence(key, 1, now));
+                event = new Occurrence(key, regarding.key(), same, now);
                 request = new WriteRequest.Create(
-                        key, EventObjects.first(regarding, text, name, host, now), options(now));
+                        key, EventObjects.first(regarding, same.text(), name, host, now), options(now));
+                recent.put(same, event);
             }
         }
-        write(request, regarding.key(), same, 1);
+        write(request, event, 1);
     }
 
-    private void write(WriteRequest request, ResourceKey regarding, Sameness same, int attempt) {
-        objects.write(request).exceptionally(failure -> {
-            boolean isUnavailable = ObjectWriter.refusal(failure).code() == HttpURLConnection.HTTP_UNAVAILABLE;
-            if (isUnavailable && attempt < ATTEMPTS && waiting.tryAcquire()) {
-                later.execute(() -> {
-                    waiting.release();
-                    write(request, regarding, same, attempt + 1);
-                });
-                return null;
+    private WriteRequest again(Occurrence event) {
+        event.writing = event.count;
+        byte[] patch = Json.write(EventObjects.again(event.count, event.same.text(), event.last));
+        return new WriteRequest.Patch(event.key, "", PatchType.MERGE, patch, options(clock.instant()));
+    }
+
+    private void write(WriteRequest request, Occurrence event, int attempt) {
+        objects.write(request).whenComplete((_, failure) -> {
+            if (failure == null) {
+                written(event);
+            } else {
+                failed(request, event, attempt, failure);
             }
-            if (!ObjectWriter.isExpected(failure)) {
-                FAILURES.warn("record an event of", regarding, failure);
-            }
-            forget(same);
-            return null;
         });
+    }
+
+    /** One further write has all the repeats that have occurred meanwhile. */
+    private void written(Occurrence event) {
+        WriteRequest next;
+        synchronized (recent) {
+            if (event.writing == event.count) {
+                event.writing = 0;
+                return;
+            }
+            next = again(event);
+        }
+        write(next, event, 1);
+    }
+
+    private void failed(WriteRequest request, Occurrence event, int attempt, Throwable failure) {
+        boolean isUnavailable = ObjectWriter.refusal(failure).code() == HttpURLConnection.HTTP_UNAVAILABLE;
+        if (isUnavailable && attempt < ATTEMPTS && waiting.tryAcquire()) {
+            later.execute(() -> {
+                waiting.release();
+                write(request, event, attempt + 1);
+            });
+            return;
+        }
+        if (!ObjectWriter.isExpected(failure)) {
+            FAILURES.warn("record an event of", event.regarding, failure);
+        }
+        synchronized (recent) {
+            recent.remove(event.same, event);
+        }
     }
 
     private boolean admit(Series series, Instant now) {
@@ -147,12 +195,6 @@ public final class ObjectEventRecorder implements EventRecorder {
         }
         busyUntil.put(series, next);
         return true;
-    }
-
-    private void forget(Sameness same) {
-        synchronized (recent) {
-            recent.remove(same);
-        }
     }
 
     private long uniqueNanos(Instant now) {

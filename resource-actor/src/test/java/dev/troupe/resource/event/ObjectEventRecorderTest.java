@@ -65,6 +65,24 @@ class ObjectEventRecorderTest {
     }
 
     @Test
+    void repeatsDuringAWriteShareOneFurtherWrite() {
+        cluster.refuse(write -> ApiException.unavailable("no control node answers", 1));
+        for (int i = 0; i < 10_000; i++) {
+            record(pod, "waits");
+        }
+        assertThat(retries).hasSize(1);
+
+        cluster.refuse(write -> null);
+        long before = cluster.head();
+        retries.remove().run();
+
+        assertThat(cluster.head() - before).isEqualTo(2);
+        assertThat(events())
+                .singleElement()
+                .satisfies(event -> assertThat(event.path("count").asInt()).isEqualTo(10_000));
+    }
+
+    @Test
     void tellsDifferentEventsApart() {
         record(pod, "waits");
         record(pod, "still waits");
