@@ -23,9 +23,12 @@ final class DisruptionConditions {
     }
 
     private static void set(ObjectNode status, boolean allowed, String reason, String message, Instant now) {
-        Conditions.set(status, ALLOWED, allowed, now)
+        ObjectNode condition = Conditions.set(status, ALLOWED, allowed, now)
                 .put("reason", reason)
-                .put("message", message)
-                .put("observedGeneration", status.path("observedGeneration").asInt());
+                .put("message", message);
+        // The API omits a zero, so the controller would write it again and again.
+        if (status.has("observedGeneration")) {
+            condition.set("observedGeneration", status.get("observedGeneration"));
+        }
     }
 }

@@ -2,11 +2,17 @@ package dev.troupe.workload.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.troupe.api.Conditions;
 import dev.troupe.api.Json;
+import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteOptions;
+import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
+import dev.troupe.testkit.InMemoryCluster;
+import dev.troupe.testkit.ManualClock;
 import dev.troupe.testkit.PodBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,5 +91,25 @@ final class BudgetStatusTest {
 
     private static BudgetStatus.Expected unused() {
         throw new AssertionError("the scale of owners does not matter here");
+    }
+
+    /** Otherwise the controller would repeat its write for ever. */
+    @Test
+    void theFirstStatusOfABudgetThatFailsIsStoredAsItIsWritten() {
+        ManualClock clock = new ManualClock();
+        InMemoryCluster cluster = new InMemoryCluster(clock);
+        ResourceKey key = cluster.create((ObjectNode) Json.read("""
+                {"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web", "namespace": "default"},
+                 "spec": {"maxUnavailable": 1, "selector": {}}}""")).key();
+        ObjectNode budget = cluster.existing(key).tree();
+        budget.set("status", BudgetStatus.failed(budget, "no scale", clock.instant()));
+
+        WriteRequest update =
+                new WriteRequest.Update(key, "status", budget, WriteOptions.internal("test", clock.instant()));
+        JsonNode stored =
+                cluster.write(update).toCompletableFuture().join().object().tree();
+
+        assertThat(stored.at("/status/conditions/0/reason").asText()).isEqualTo("SyncFailed");
+        assertThat(BudgetStatus.failed(stored, "no scale", clock.instant())).isEqualTo(stored.path("status"));
     }
 }
