@@ -205,8 +205,9 @@ final class DeploymentReconciler implements ObjectReconciler {
     /** Whether an unfinished pod exists that no ReplicaSet of the current template owns. */
     private boolean oldPodsRun(DeploymentFacts deployment) {
         Set<String> olds = new HashSet<>();
+        String wanted = Templates.digest(deployment.template());
         for (ReplicaSetFacts set : sets.values()) {
-            if (!Templates.same(set.template(), deployment.template())) {
+            if (!set.stored().is(wanted)) {
                 olds.add(set.uid());
             }
         }

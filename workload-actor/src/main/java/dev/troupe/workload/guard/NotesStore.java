@@ -12,8 +12,8 @@ import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.journal.Reason;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.protocol.object.WriteResponse;
-import dev.troupe.workload.guard.plan.ConfigContent;
 import dev.troupe.workload.guard.plan.GuardNotes;
+import dev.troupe.workload.plan.Digests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -108,8 +108,6 @@ final class NotesStore {
 
     private static ResourceKey key(ResourceKey object) {
         return new ResourceKey(
-                Resources.SECRETS,
-                NAMESPACE,
-                PREFIX + ConfigContent.digest(object.path().getBytes(StandardCharsets.UTF_8)));
+                Resources.SECRETS, NAMESPACE, PREFIX + Digests.of(object.path().getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -5,9 +5,9 @@ import dev.troupe.api.Resources;
 import dev.troupe.protocol.feed.ChangeFeed;
 import dev.troupe.protocol.feed.FeedFilter;
 import dev.troupe.protocol.object.StoredObject;
-import dev.troupe.workload.guard.plan.ConfigContent;
 import dev.troupe.workload.guard.plan.GuardNotes.Hold;
 import dev.troupe.workload.guard.plan.GuardedWorkload;
+import dev.troupe.workload.plan.Digests;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -61,7 +61,7 @@ final class RolloutHolds {
     }
 
     private static String applied(GuardedWorkload workload) {
-        return ConfigContent.digest(workload.object()
+        return Digests.of(workload.object()
                 .metadata()
                 .annotation("kubectl.kubernetes.io/last-applied-configuration")
                 .getBytes(StandardCharsets.UTF_8));

@@ -17,6 +17,9 @@ public final class Templates {
     /** The label that distinguishes a Deployment's ReplicaSets and their pods. */
     public static final String HASH_LABEL = "pod-template-hash";
 
+    /** The directive in a ControllerRevision that makes {@code kubectl rollout undo} replace the template instead of merging both. */
+    public static final String PATCH = "$patch";
+
     private static final Schema SCHEMA =
             Objects.requireNonNull(Schemas.builtIn().find("io.k8s.api.core.v1.PodTemplateSpec"));
 
@@ -28,6 +31,11 @@ public final class Templates {
     /** Whether both templates are equal, without the hash label. */
     public static boolean same(ObjectNode one, ObjectNode other) {
         return canonical(one).equals(canonical(other));
+    }
+
+    /** A text that is equal for two templates exactly if they are the {@link #same}. */
+    public static String digest(ObjectNode template) {
+        return Digests.of(Json.write(canonical(template)));
     }
 
     /**

@@ -20,7 +20,7 @@ public final class DaemonCauses {
     private final Map<String, Cause> ended = new HashMap<>();
 
     private Map<String, Cause> removedNodes = Map.of();
-    private @Nullable DaemonSetFacts last;
+    private @Nullable Placement last;
 
     /** Records that a node was added or removed, or that its labels or taints changed. */
     public void nodeChanged(String node, long revision) {
@@ -57,7 +57,7 @@ public final class DaemonCauses {
         changedNodes.keySet().removeAll(present);
         removedNodes = Map.copyOf(changedNodes);
         changedNodes.clear();
-        last = set;
+        last = set.placement();
     }
 
     private Cause ofFit(DaemonSetFacts set, String node, boolean isNew) {
@@ -70,7 +70,7 @@ public final class DaemonCauses {
         if (ofNode == null) {
             return template;
         }
-        return isNew || last.placement().equals(set.placement()) ? ofNode : Cause.UNKNOWN;
+        return isNew || last.equals(set.placement()) ? ofNode : Cause.UNKNOWN;
     }
 
     /** Why each node of {@link DaemonSetPlan#create} gets a pod. */

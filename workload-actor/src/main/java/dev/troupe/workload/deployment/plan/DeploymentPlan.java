@@ -82,8 +82,9 @@ public record DeploymentPlan(
 
     /** The oldest ReplicaSet with the current template; normally there is only one. */
     private static @Nullable ReplicaSetFacts newest(DeploymentFacts deployment, List<ReplicaSetFacts> sets) {
+        String wanted = Templates.digest(deployment.template());
         for (ReplicaSetFacts set : sets) {
-            if (Templates.same(set.template(), deployment.template())) {
+            if (set.stored().is(wanted)) {
                 return set;
             }
         }

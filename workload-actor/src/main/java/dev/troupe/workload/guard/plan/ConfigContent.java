@@ -5,9 +5,7 @@ import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.api.Resources;
 import dev.troupe.protocol.object.StoredObject;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.troupe.workload.plan.Digests;
 import java.util.List;
 import java.util.Map;
 
@@ -31,15 +29,7 @@ public final class ConfigContent {
                     .sorted(Map.Entry.comparingByKey())
                     .forEach(entry -> all.add(field).add(entry.getKey()).add(entry.getValue()));
         }
-        return digest(Json.write(all));
-    }
-
-    public static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK lacks SHA-256", e);
-        }
+        return Digests.of(Json.write(all));
     }
 
     public static String name(ResourceKey key) {

@@ -9,6 +9,7 @@ import dev.troupe.api.select.LabelSelector;
 import dev.troupe.api.view.ObjectMetaView;
 import dev.troupe.protocol.object.StoredObject;
 import dev.troupe.workload.plan.ObjectFacts;
+import dev.troupe.workload.plan.StoredTemplate;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param object the parsed object
  * @param controllerUid the uid of the Deployment that controls it, empty for none
  * @param replicas the desired number of pods
- * @param template its pod template
+ * @param stored its pod template
  * @param status its status as a tree, an empty object if there is none
  */
 public record ReplicaSetFacts(
@@ -29,14 +30,14 @@ public record ReplicaSetFacts(
         int replicas,
         int minReadySeconds,
         LabelSelector selector,
-        ObjectNode template,
+        StoredTemplate stored,
         long generation,
         Instant createdAt,
         ObjectNode status)
         implements ObjectFacts {
 
     public static ReplicaSetFacts of(StoredObject object) {
-        ObjectNode tree = object.tree();
+        JsonNode tree = object.view();
         ObjectMetaView metadata = ObjectMetaView.of(tree);
         JsonNode spec = tree.path("spec");
 
@@ -47,10 +48,10 @@ public record ReplicaSetFacts(
                 spec.path("replicas").asInt(1),
                 spec.path("minReadySeconds").asInt(0),
                 selector(object.key(), spec.path("selector")),
-                spec.get("template") instanceof ObjectNode template ? template : Json.object(),
+                new StoredTemplate(object, "/spec/template"),
                 metadata.generation(),
                 metadata.creationTimestamp(),
-                tree.get("status") instanceof ObjectNode status ? status : Json.object());
+                tree.get("status") instanceof ObjectNode status ? status.deepCopy() : Json.object());
     }
 
     /** A ReplicationController selects by a map of labels. */
@@ -59,6 +60,11 @@ public record ReplicaSetFacts(
                 key.resource().equals(Resources.REPLICATION_CONTROLLERS)
                         ? Json.object().set("matchLabels", selector)
                         : selector);
+    }
+
+    /** Returns its pod template, which nobody may change. */
+    public ObjectNode template() {
+        return stored.view();
     }
 
     /** The number of pods in its status. */

@@ -1,10 +1,9 @@
 package dev.troupe.workload.revision.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.troupe.api.Json;
 import dev.troupe.api.ResourceKey;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.workload.plan.StoredTemplate;
 import java.util.Comparator;
 import java.util.Map;
 
@@ -13,7 +12,7 @@ import java.util.Map;
  *
  * @param controllerUid the uid of its owner, empty for an orphan
  * @param number the order of the revisions; the highest is the current one
- * @param template the stored pod template
+ * @param stored its pod template
  */
 public record Revision(
         ResourceKey key,
@@ -21,25 +20,23 @@ public record Revision(
         String controllerUid,
         Map<String, String> labels,
         long number,
-        ObjectNode template) {
+        StoredTemplate stored) {
     static final Comparator<Revision> OLDEST_FIRST = Comparator.comparingLong(Revision::number)
             .thenComparing(revision -> revision.key().name());
 
-    /** The directive that makes {@code kubectl rollout undo} replace the template instead of merging both. */
-    static final String PATCH = "$patch";
-
     public static Revision of(StoredObject object) {
-        ObjectNode tree = object.tree();
-        JsonNode stored = tree.path("data").path("spec").path("template");
-        ObjectNode template = stored.isObject() ? stored.deepCopy() : Json.object();
-        template.remove(PATCH);
         return new Revision(
                 object.key(),
                 object.header().uid(),
                 object.header().controllerUid(),
                 object.header().labels(),
-                tree.path("revision").asLong(),
-                template);
+                object.view().path("revision").asLong(),
+                new StoredTemplate(object, "/data/spec/template"));
+    }
+
+    /** Returns its pod template, which nobody may change. */
+    public ObjectNode template() {
+        return stored.view();
     }
 
     public String name() {

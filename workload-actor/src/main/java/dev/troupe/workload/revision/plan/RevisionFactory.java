@@ -46,7 +46,7 @@ public final class RevisionFactory {
         metadata.putArray("ownerReferences").add(Owners.controllerReference("apps/v1", owner.kind(), owner.object()));
         revision.putObject("data")
                 .putObject("spec")
-                .set("template", sorted(owner.template().deepCopy().put(Revision.PATCH, "replace")));
+                .set("template", sorted(owner.template().deepCopy().put(Templates.PATCH, "replace")));
         return revision.put("revision", number);
     }
 

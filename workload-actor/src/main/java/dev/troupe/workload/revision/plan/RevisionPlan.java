@@ -21,13 +21,14 @@ public record RevisionPlan(List<Revision> adopt, @Nullable Revision current, lon
         List<Revision> adopt = new ArrayList<>();
         List<Revision> others = new ArrayList<>();
         Revision current = null;
+        String wanted = Templates.digest(owner.template());
         for (Revision revision :
                 revisions.stream().sorted(Revision.OLDEST_FIRST).toList()) {
             if (revision.controllerUid().isEmpty()) {
                 adopt.add(revision);
             }
             others.add(revision);
-            if (Templates.same(revision.template(), owner.template())) {
+            if (revision.stored().is(wanted)) {
                 current = revision;
             }
         }

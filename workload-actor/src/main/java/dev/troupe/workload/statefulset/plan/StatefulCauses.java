@@ -16,7 +16,9 @@ public final class StatefulCauses {
     /** The end of the last pod with each ordinal. */
     private final Map<Integer, Cause> ended = new HashMap<>();
 
-    private @Nullable StatefulSetFacts last;
+    private @Nullable Ordinals last;
+
+    private record Ordinals(int start, int replicas) {}
 
     /**
      * Records the change of a pod.
@@ -47,7 +49,7 @@ public final class StatefulCauses {
             included.put(first, more);
         }
         ended.keySet().removeIf(ordinal -> !set.includes(ordinal));
-        last = set;
+        last = new Ordinals(set.start(), set.replicas());
     }
 
     /** The cause of an action; null for those that only repair labels and owners. */
