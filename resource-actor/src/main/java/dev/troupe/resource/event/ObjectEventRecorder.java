@@ -149,7 +149,8 @@ public final class ObjectEventRecorder implements EventRecorder {
 
     private void write(WriteRequest request, Occurrence event, int attempt) {
         objects.write(request).whenComplete((_, failure) -> {
-            if (failure == null) {
+            // A create whose answer was lost meets its own Event when it is repeated.
+            if (failure == null || ObjectWriter.refusal(failure).reason().equals("AlreadyExists")) {
                 written(event);
             } else {
                 failed(request, event, attempt, failure);
@@ -175,7 +176,7 @@ public final class ObjectEventRecorder implements EventRecorder {
         if (isUnavailable && attempt < ATTEMPTS && waiting.tryAcquire()) {
             later.execute(() -> {
                 waiting.release();
-                write(request, event, attempt + 1);
+                write(request.with(options(clock.instant())), event, attempt + 1);
             });
             return;
         }

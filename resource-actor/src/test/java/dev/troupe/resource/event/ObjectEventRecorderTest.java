@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.troupe.api.ApiException;
 import dev.troupe.protocol.object.StoredObject;
+import dev.troupe.protocol.object.WriteRequest;
 import dev.troupe.testkit.Builders;
 import dev.troupe.testkit.InMemoryCluster;
 import dev.troupe.testkit.ManualClock;
@@ -73,6 +74,7 @@ class ObjectEventRecorderTest {
         assertThat(retries).hasSize(1);
 
         cluster.refuse(write -> null);
+        clock.advance(Duration.ofSeconds(10));
         long before = cluster.head();
         retries.remove().run();
 
@@ -80,6 +82,25 @@ class ObjectEventRecorderTest {
         assertThat(events())
                 .singleElement()
                 .satisfies(event -> assertThat(event.path("count").asInt()).isEqualTo(10_000));
+    }
+
+    @Test
+    void countsOnAfterTheAnswerToItsCreateWasLost() {
+        cluster.refuse(write -> {
+            if (write instanceof WriteRequest.Create create) {
+                cluster.put(create.object());
+            }
+            return ApiException.unavailable("no control node answers", 1);
+        });
+        record(pod, "waits");
+        record(pod, "waits");
+
+        cluster.refuse(write -> null);
+        retries.remove().run();
+
+        assertThat(events())
+                .singleElement()
+                .satisfies(event -> assertThat(event.path("count").asInt()).isEqualTo(2));
     }
 
     @Test
