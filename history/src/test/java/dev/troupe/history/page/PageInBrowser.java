@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * What the tests of the web page share. A class has one browser. Each test has a server of its own, and so an origin with
+ * What the tests of the web page share. A class has one browser. Each test has a server of its own, and begins with
  * empty storage. After each, markup must have stayed text, and the page must have kept its security policy.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,6 +52,8 @@ abstract class PageInBrowser {
         try {
             checkFaults();
         } finally {
+            // A later server may get the same port, and so the same origin.
+            browser.evaluate("if (origin !== 'null') { sessionStorage.clear(); localStorage.clear(); }");
             browser.open("about:blank");
             server.close();
         }
